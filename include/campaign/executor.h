@@ -1,5 +1,5 @@
-/* What plays the runs of a campaign side by side.  harness/worker_pool has the two that there are.
- */
+/* The interface for executing a campaign's runs in parallel.  Both implementations are in
+ * bench/pool. */
 #pragma once
 
 #include <stdatomic.h>
@@ -11,19 +11,19 @@
 #include "core/base/error.h"
 #include "core/base/text.h"
 
-/* A run on its way from next() to consume(). */
+/* A run between next() and on_result(). */
 struct job {
-    struct campaign_run run; /* first, so that a run leads to its job */
+    struct campaign_run run; /* must be first: a run pointer is cast to its job */
     const struct campaign *campaign;
     atomic_bool is_cancelled;
 
-    /* For the executor. */
+    /* Used by the executor. */
     struct job *next_queued;
     bool has_result;
-    bool is_fatal;         /* its error will keep all others from starting, too */
-    char *output, *errors; /* owned, or NULL: what it has printed in another process */
+    bool is_fatal;         /* the job's error would also prevent all other jobs from starting */
+    char *output, *errors; /* owned, or NULL: stdout and stderr of a worker process */
 
-    /* For the campaign. */
+    /* Used by the campaign. */
     struct job *next;
     bool is_extra, has_ended;
     int reference_count;
@@ -31,25 +31,25 @@ struct job {
     max_align_t private_data[];
 };
 
-/* Plays the run here and now. */
+/* Executes the job's run on the calling thread. */
 void job_execute(struct job *self);
 
 struct executor {
-    /* Call close() in any case, unless *out is NULL. */
+    /* The caller must call close() even after an error, unless *out is NULL. */
     enum err (*open)(const struct campaign_limits *limits, void **out, struct err_info *info);
     void (*close)(void *self);
 
     /* Borrows a job until collect() returns it. */
     enum err (*add)(void *self, struct job *job, struct err_info *info);
 
-    /* Is there any use in adding one more to so many that have not been taken? */
+    /* Returns true if another job should be added to the `jobs` undelivered ones. */
     bool (*has_capacity)(void *self, const struct campaign *campaign, int jobs);
 
-    /* Returns a job that has ended, or NULL after a while. */
+    /* Returns a finished job, or NULL after a short timeout. */
     struct job *(*collect)(void *self);
 
-    /* For an executor whose jobs cannot see `is_cancelled`.  cancel() gives a job back at once;
-     * after interrupt() all end soon. */
+    /* For executors whose jobs cannot read `is_cancelled`.  cancel() releases a job immediately;
+     * interrupt() makes all jobs end soon. */
     void (*cancel)(void *self, struct job *job);
     void (*interrupt)(void *self);
 

@@ -1,9 +1,9 @@
-/* The one way in which results leave the program: on stdout, as reports, and in the kept folder.
+/* Writes all output of a campaign's results: stdout, report files and the folder of saved runs.
  *
  *     reporter_open(&reporter, &scenario_results, &request);
  *     campaign_execute(&campaign, &limits);
- *         in consume():  entry = run_entry_add(&reporter.results, run, group);
- *                     reporter_add(&reporter, entry, run);
+ *         in on_result():  entry = run_entry_add(&reporter.results, run, group);
+ *                          reporter_add(&reporter, entry, run);
  *     results_add_campaign(&reporter.results, &campaign);
  *     return reporter_close(&reporter);
  */
@@ -23,39 +23,39 @@ enum results_format { RESULTS_TEXT, RESULTS_JSON, RESULTS_JUNIT, RESULTS_TAP };
 struct reporter_request {
     FILE *out;
     enum results_format format;
-    enum audience audience; /* of the text */
+    enum audience audience; /* verbosity of RESULTS_TEXT */
     struct shard_number shard;
     struct report_request report;
     const char
-        *save_path; /* the folder for all runs that have an entry; NULL: failures get a new one */
+        *save_path; /* folder for all runs with an entry; NULL: save failures in a new folder */
 
-    /* Or NULL.  It gets the first run with the worst verdict of each group, unless the run has
-     * written spec.trace itself.  A % stands for the group. */
+    /* Optional path for the trace of each group's first run with the worst verdict.  Ignored if the
+     * run wrote spec.trace itself.  A % is replaced with the group name. */
     const char *trace;
 };
 
-/* It must not move while it is open. */
+/* Do not copy or move an open reporter. */
 struct reporter {
     struct results results;
 
     struct reporter_request request;
     struct save_folder save;
-    int error_exit; /* of a file that was asked for and is not written */
+    int error_exit; /* exit code for a requested file that could not be written */
 };
 
-/* Begins empty results, and checks that the reports can be written.  Returns EXIT_PASS, or the
- * exit code of an error that it has printed; there is then nothing to close. */
+/* Initializes empty results and checks that the reports are writable.  Returns EXIT_PASS, or prints
+ * an error and returns its exit code, in which case there is nothing to close. */
 int reporter_open(struct reporter *self, const struct results_kind *kind,
                   const struct reporter_request *request);
 
-/* Prints what precedes the entries, if the kind of results has that.  Set the totals first. */
+/* Prints the text that precedes the entries, if any.  Set the totals first. */
 void reporter_print_header(struct reporter *self);
 
-/* Announces an entry that is complete, and keeps what is wanted of its run.  Either may be NULL. */
+/* Prints a completed entry and saves the requested files of its run.  Both may be NULL. */
 void reporter_add(struct reporter *self, struct entry *entry, struct campaign_run *run);
 
-/* Concludes, writes and frees the results.  Returns the exit code of the command. */
+/* Finalizes, writes and frees the results.  Returns the command's exit code. */
 int reporter_close(struct reporter *self);
 
-/* Does all three with results that were read back, and frees them. */
+/* Prints and writes results loaded from JSON, then frees them.  Returns the exit code. */
 int reporter_print_loaded(struct results *saved, const struct reporter_request *request);

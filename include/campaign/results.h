@@ -1,13 +1,14 @@
-/* What a command has found.  Every format is made from this alone, so results that are read back
- * from JSON, or added up from shards, are told like those of one campaign.
+/* The results of a command.  All output formats are generated from this structure alone, so results
+ * loaded from JSON or merged from shards print like those of a single campaign.
  *
  *     struct entry *entry = results_add(results, "model check", "model check");
  *     if (entry != NULL)
  *         entry->reason = results_copy(results, text_temp("%d states", states));
  *     results->total[TOTAL_STATES] += states;
  *
- * No string is NULL, and each is static or from results_copy().  In `lines`, each ends with a
- * newline.  If memory runs out, the results note that, and the command ends with an error. */
+ * Strings are never NULL, and are static or come from results_copy().  Members marked "lines" hold
+ * newline-terminated lines.  An allocation failure sets is_out_of_memory, which fails the command.
+ */
 #pragma once
 
 #include <stdbool.h>
@@ -26,70 +27,70 @@
 
 enum { ENTRY_METRICS_MAX = 24, RESULTS_TOTALS_MAX = 64 };
 
-/* One run, or one search. */
+/* The result of one run or one search. */
 struct entry {
     const char *name;
-    const char *group; /* its row of the table; the places of a group follow each other */
+    const char *group; /* table row; a group's entries are adjacent in sort order */
     const char *label; /* follows the group's name in the table */
     struct run_order order;
     uint64_t seed;
 
     int exit;
     enum run_cause cause;
-    bool is_skipped;  /* it has tested nothing, and its exit code does not count */
-    bool is_measured; /* it is a run that has come to a verdict, so its numbers are shown */
+    bool is_skipped;  /* nothing was tested, and the exit code is ignored */
+    bool is_measured; /* a run that reached a verdict, so its metrics are shown */
     int64_t duration_us;
-    int64_t fault_us;       /* how long its only fault was held, or 0 */
-    struct summary summary; /* what was read back has no `longest`, `source` or `own` */
+    int64_t fault_us;       /* duration of the run's only fault, or 0 */
+    struct summary summary; /* `longest`, `source` and private data are not loaded from JSON */
     bool has_store;
-    struct summary store; /* likewise; see summary_of_store() */
+    struct summary store; /* see summary_of_store(); loaded like `summary` */
     int64_t metric[ENTRY_METRICS_MAX];
 
-    /* For people. */
+    /* Human-readable text. */
     const char *reason;
-    const char *notes, *details;   /* lines; the details are for -v */
-    const char *incident, *advice; /* lines: what has failed and how, and what to do about it */
+    const char *notes, *details;   /* lines; details are shown with -v */
+    const char *incident, *advice; /* lines: how the run failed, and how to fix it */
     const char *log_excerpts;      /* lines; see subject_report.quote_logs */
-    const char *repeat_command;    /* a command */
+    const char *repeat_command;
 
-    /* For programs. */
-    const char *extra_json;  /* further members of its object in JSON */
-    const char *loaded_json; /* all of that object, if it was read back */
+    /* Machine-readable output. */
+    const char *extra_json;  /* additional members of the entry's JSON object */
+    const char *loaded_json; /* the whole JSON object, if the entry was loaded */
 
-    /* For the report and the kept folder.  These are not saved, and the pointers may be NULL. */
+    /* For reports and saved runs; not written to JSON.  The pointers may be NULL. */
     struct run_record *record;       /* owned */
-    const struct scenario *scenario; /* borrowed, like the next two */
+    const struct scenario *scenario; /* borrowed, as are `source` and `configuration` */
     const char *source;              /* the operand that names the scenario */
-    const char *configuration;       /* the text of its --with */
-    int64_t axis_us;                 /* its timeline is at least so long */
+    const char *configuration;       /* the argument of --with */
+    int64_t axis_us;                 /* minimum length of the timeline */
     struct unchecked unchecked;
 };
 
-/* Returns PASS, FAIL, OPEN, ERROR or SKIP, or CUT for a trace that is incomplete. */
+/* Returns PASS, FAIL, INCONCLUSIVE, ERROR or SKIP, or CUT for an incomplete trace. */
 const char *entry_verdict_word(const struct entry *self);
 
 struct results {
     const struct results_kind *kind;
     const char *version;
-    const char *subject;     /* what is under test, with its version and its timeouts */
-    const char *command;     /* that plays all shards */
-    uint64_t scenarios_hash; /* of the texts of the user's scenarios; 0: there are none */
-    const struct command_line *command_line; /* borrowed; NULL if they were read back */
+    const char *subject;     /* the system under test, with its version and timeouts */
+    const char *command;     /* the command that runs all shards */
+    uint64_t scenarios_hash; /* hash of the user's scenario texts; 0 if there are none */
+    const struct command_line *command_line; /* borrowed; NULL for loaded results */
 
     struct shard_number shard;
     enum campaign_ending ending;
-    uint64_t executed, remaining; /* runs, with or without an entry */
-    const char *missing_shards;   /* the shards that a sum lacks in whole or in part: "2/8 5/8" */
+    uint64_t executed, remaining; /* numbers of runs, with or without an entry */
+    const char *missing_shards; /* shards that are missing or incomplete after merging: "2/8 5/8" */
 
     struct entry **entry;
     size_t count;
-    int64_t total[RESULTS_TOTALS_MAX];     /* none is negative */
+    int64_t total[RESULTS_TOTALS_MAX];     /* never negative */
     bool has_checked;                      /* results_add_checked() has been called */
-    const char *unchecked[PROPERTY_COUNT]; /* why no run could check it, or "" */
+    const char *unchecked[PROPERTY_COUNT]; /* the reason why no run checked the property, or "" */
     const char *setup;                     /* lines; see subject_report.describe_setup */
     const char *notes;                     /* lines */
-    const char *saved_folders;             /* lines: folders */
-    const char *show_command;              /* the command that shows the first kept failure */
+    const char *saved_folders;             /* lines */
+    const char *show_command;              /* command that replays the first saved failure */
 
     /* Set by results_conclude(). */
     int exit;
@@ -99,67 +100,71 @@ struct results {
     struct allocation *allocations;
 };
 
-/* For whom a document is made. */
+/* The destination of a document, which determines its level of detail. */
 enum audience { FOR_QUIET, FOR_TERMINAL, FOR_VERBOSE, FOR_REPORT };
 
-/* What differs between the commands. */
+/* The command-specific part of the results. */
 struct results_kind {
     const char *name;
-    const char *metric[ENTRY_METRICS_MAX]; /* their keys in JSON */
+    const char *metric[ENTRY_METRICS_MAX]; /* JSON keys of entry.metric */
     struct total_info {
         const char *key;
-        enum { TOTAL_IS_SUM, TOTAL_IS_MAXIMUM, TOTAL_IS_BITS } rule; /* over shards */
+        enum { TOTAL_IS_SUM, TOTAL_IS_MAXIMUM, TOTAL_IS_BITS } rule; /* how shards are merged */
     } total[RESULTS_TOTALS_MAX];
 
-    /* Writes the reason.  Returns an exit code, which counts if it is worse than results->exit. */
+    /* Appends the overall reason.  Returns an exit code, which replaces results->exit if worse. */
     int (*conclude)(const struct results *results, struct text *reason);
 
-    /* Optional: adds what a terminal shows before the first entry. */
+    /* Optional: adds the terminal output that precedes the first entry. */
     void (*describe_header)(const struct results *results, struct document *out);
 
-    /* Optional: adds what a terminal shows as soon as an entry is there. */
+    /* Optional: adds the terminal output for an entry that has just finished. */
     void (*describe_entry)(const struct results *results, const struct entry *entry,
                            enum audience audience, struct document *out);
 
-    /* Adds what a terminal shows at the end, or the whole report. */
+    /* Adds the final terminal output, or the whole report. */
     void (*describe)(const struct results *results, enum audience audience, struct document *out);
 };
 
 void results_init(struct results *self, const struct results_kind *kind);
 void results_free(struct results *self);
 
-/* Returns a copy that lasts as long as the results, or "" without memory. */
+/* Returns a copy of `string` owned by the results, or "" if out of memory. */
 const char *results_copy(struct results *self, const char *string);
-/* Likewise the command that has made the results, with these changes. */
+/* Returns the command line that produced the results, with `changes` applied.  The string is owned
+ * by the results. */
 const char *results_command(struct results *self, const struct command_line_edits *changes);
 
-/* Adds an entry that has passed and measured nothing.  Returns NULL without memory. */
+/* Adds a passing entry without metrics.  Returns NULL if out of memory. */
 struct entry *results_add(struct results *self, const char *name, const char *group);
 
-/* Adds to *lines, such as self->notes, those of `new_lines` that it does not have yet. */
+/* Appends `new_lines` to *lines (such as self->notes), skipping duplicates. */
 void results_add_lines(struct results *self, const char **lines, const char *new_lines);
 
-/* Makes *line the line at *lines, and moves on.  Returns false at the end. */
+/* Copies the first line of *lines to `line` and advances *lines.  Returns false at the end. */
 bool results_next_line(const char **lines, struct text *line);
 
-/* Notes what one run or search could not check.  What any has checked counts as checked. */
+/* Records the properties that one run or search left unchecked.  A property counts as checked if
+ * any run checked it. */
 void results_add_checked(struct results *self, const struct unchecked *unchecked);
 
-/* Notes how far a campaign has got.  One that is endless is complete when its time is up. */
+/* Records a campaign's run counts and ending.  An unbounded campaign that reaches its time limit
+ * counts as complete. */
 void results_add_campaign(struct results *self, const struct campaign *campaign);
 
-/* Adds the entries, totals and notes of a shard, and leaves that empty. */
+/* Moves the entries, totals and notes of `shard` into `self`, leaving `shard` empty. */
 void results_merge(struct results *self, struct results *shard);
 
-/* Is the verdict of this entry worse than that of all before it in its group? */
+/* Returns true if `entry` has a worse verdict than all earlier entries of its group. */
 bool results_is_worst_so_far(const struct results *self, const struct entry *entry);
 
 bool results_are_complete(const struct results *self);
 
-/* Returns the worst exit code of the entries, and how many have a certain one. */
+/* Return the worst exit code of the entries, and the number of entries with code `exit`.  Both
+ * ignore skipped entries. */
 int results_worst_exit(const struct results *self);
 size_t results_count_exit(const struct results *self, int exit);
 
-/* Sorts the entries, and sets `exit` and `reason`.  Results that are not complete do not pass.
- * `signal` is the one that ends this process, or 0. */
+/* Sorts the entries and sets `exit` and `reason`.  Incomplete results never pass.  `signal` is the
+ * signal that is terminating this process, or 0. */
 void results_conclude(struct results *self, int signal);

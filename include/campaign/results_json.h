@@ -1,4 +1,4 @@
-/* Results as one line of JSON, which begins with RESULTS_BEGIN and can be read back. */
+/* Writes and reads results as one line of JSON, which starts with RESULTS_BEGIN. */
 #pragma once
 
 #include <stdio.h>
@@ -7,15 +7,15 @@
 #include "core/base/error.h"
 #include "runtime/io/writer.h"
 
-/* Writes results that are concluded. */
+/* Writes the results.  Call results_conclude() first. */
 void results_json_write(const struct results *results, FILE *file);
 
-/* Reads an object whose syntax is checked.  `kinds` ends with NULL.  The caller frees *out in any
- * case.  ERR_USAGE, ERR_NO_MEMORY. */
+/* Parses `object`, which must be valid JSON.  `kinds` is NULL-terminated.  The caller frees *out
+ * even after an error.  Errors: ERR_USAGE, ERR_NO_MEMORY. */
 enum err results_json_read(const char *object, const struct results_kind *const kinds[],
                            struct results *out, struct err_info *info);
 
-/* Adds the members that `write` writes to the facts of an entry. */
+/* Appends the JSON members produced by `write` to entry->extra_json. */
 void results_json_add_members(struct results *results, struct entry *entry,
                               void (*write)(const void *context, struct writer *out),
                               const void *context);

@@ -1,4 +1,4 @@
-/* Plays one run without a screen, or judges a recorded one again.
+/* Executes one run without a screen, or rechecks a recorded run.
  *
  *     const struct run_spec spec = { .header = header, .scenario = scenario };
  *     run_execute(&spec, NULL, &result);
@@ -26,41 +26,41 @@
 #include "runtime/session/trace_source.h"
 #include "core/checker/monitor.h"
 
-/* ---- what is played ---- */
+/* ---- specification ---- */
 
-/* All but the header is optional.  The pointers are borrowed. */
+/* Only the header is required.  The pointers are borrowed. */
 struct run_spec {
     struct trace_header header;
     const struct scenario *scenario;
-    const char *source;             /* what messages call the file of the scenario or trace */
-    struct trace_source *recording; /* an open trace with this header: no node is started */
+    const char *source;             /* file name of the scenario or trace, for messages */
+    struct trace_source *recording; /* an open trace with this header, to recheck without nodes */
 
-    int64_t min_duration_us;  /* it lasts at least so long; TIME_NEVER: until run_end() */
-    bool waits_for_leader;    /* at its end it waits for a single leader */
+    int64_t min_duration_us;  /* TIME_NEVER: run until run_end() */
+    bool waits_for_leader;    /* wait for a single leader before ending */
     bool observes_last_fault; /* see observation.h; false if the caller times the end itself */
-    bool skips_member_check;  /* the caller checks the health of a real system's members itself */
-    uint32_t speed_permille;  /* of the cluster's clock */
-    uint64_t required;        /* the properties that must be checked, as for unchecked_any() */
-    bool collects_details;    /* see struct run_details */
-    bool skips_messages;      /* see struct state; it saves time */
+    bool skips_member_check;  /* the caller does its own health check of the members */
+    uint32_t speed_permille;  /* speed of the cluster's clock */
+    uint64_t required;        /* properties that must be checked; see unchecked_any() */
+    bool collects_details;    /* fill in run_result.details */
+    bool skips_messages;      /* faster; see struct state */
 
-    const char *trace; /* the file that the user wants; an error in writing it ends the run */
+    const char *trace; /* the user's trace file; a write error ends the run */
     struct overwrite_policy overwrite;
 
-    /* These are set by a campaign. */
-    const char *scratch_trace; /* a second file, without which the run goes on */
-    long scratch_bytes_max;    /* beyond this it is dropped; 0: never */
-    const char *scratch_logs;  /* a folder for the stderr of programs; see scratch_save_logs() */
-    int64_t deadline_us;       /* by clock_now_us(); 0: there is none */
-    const atomic_bool *is_cancelled; /* another thread may set it */
-    bool is_known_to_fail;           /* then nothing stops it before its first failure */
+    /* Set by the campaign. */
+    const char *scratch_trace;       /* a second trace file; write errors do not end the run */
+    long scratch_bytes_max;          /* a larger scratch trace is discarded; 0: no limit */
+    const char *scratch_logs;        /* folder for the programs' stderr; see scratch_save_logs() */
+    int64_t deadline_us;             /* on the clock of clock_now_us(); 0: none */
+    const atomic_bool *is_cancelled; /* may be set by another thread */
+    bool is_known_to_fail;           /* ignore stop requests until the first failure */
 
-    /* For the progress.  It gets "running" once the cluster has started, and an observer may pass
-     * further names, which must have static storage. */
+    /* Progress callback.  Receives "running" once the cluster has started.  An observer may report
+     * other phases, whose names must have static storage. */
     void (*on_phase)(const char *name);
 };
 
-/* ---- what came of it ---- */
+/* ---- results ---- */
 
 enum { RUN_FAILURES_MAX = 16, RUN_LINE_BYTES = 400 };
 
@@ -68,103 +68,105 @@ struct run_failure {
     enum run_cause cause; /* from CAUSE_VIOLATION to CAUSE_UNEXECUTABLE */
     struct event event;
     uint64_t trace_line;
-    uint32_t column; /* of its statement in the scenario */
+    uint32_t column; /* column of the failed statement in the scenario */
 };
 
-/* What it takes to tell a run in full.  It costs time, and stays empty unless it is wanted. */
+/* Data for a full description of a run.  It is costly, so it stays empty unless
+ * run_spec.collects_details is set. */
 struct run_details {
-    struct incident_summary incident; /* of the failures */
+    struct incident_summary incident; /* the steps that led to the failures */
     char hint[RUN_LINE_BYTES];        /* see monitor_hint() */
-    char idle_faults[RUN_LINE_BYTES]; /* a warning of faults that have touched nothing */
-    PRIVATE_STORAGE(sizeof((struct state *)0)->private_data); /* that of the last state */
+    char idle_faults[RUN_LINE_BYTES]; /* warning about faults that had no effect */
+    /* The subject's private data in the final state. */
+    PRIVATE_STORAGE(sizeof((struct state *)0)->private_data);
 };
 
-/* Plain data, which a forked process can hand to its parent. */
+/* Plain data, so that a forked worker can copy it to its parent. */
 struct run_result {
-    struct verdict verdict; /* the exit code, the four numbers, and what was not checked */
+    struct verdict verdict; /* exit code, metrics and unchecked properties */
     enum run_cause cause;
-    enum property property; /* of the main failure; PROPERTY_COUNT unless that is a violation */
-    enum err err;           /* a violation outranks it, so it need not be the cause */
+    enum property property; /* violated by the main failure, or PROPERTY_COUNT */
+    enum err err;           /* not always the cause: a violation takes precedence */
     struct err_info info;
 
-    bool has_started;           /* its cluster has */
-    bool leader_wait_timed_out; /* waiting for a single leader */
-    bool is_uncertain;          /* it has missed a limit, which a busy machine can explain */
-    bool has_scratch_trace;     /* all of it was written */
-    bool is_trace_too_large;    /* for that, by spec.scratch_bytes_max */
+    bool has_started;           /* the cluster has started */
+    bool leader_wait_timed_out; /* no single leader emerged in time */
+    bool is_uncertain;          /* missed a limit, possibly because the machine was busy */
+    bool has_scratch_trace;     /* the scratch trace is complete */
+    bool is_trace_too_large;    /* the scratch trace exceeded spec.scratch_bytes_max */
     int64_t end_us;
     struct availability availability;
 
-    int failure_count; /* of all; the first RUN_FAILURES_MAX are kept */
+    int failure_count; /* total; only the first RUN_FAILURES_MAX are stored */
     struct run_failure failure[RUN_FAILURES_MAX];
-    unsigned unmet_requirements; /* a bit for each of scenario.demand */
+    unsigned unmet_requirements; /* one bit for each extra requirement of the scenario */
     struct run_details details;
 };
 
-/* ---- playing ---- */
+/* ---- execution ---- */
 
 struct run;
 
-/* Each function may be NULL.  A recording gets only `before` and `end`. */
+/* Optional callbacks.  For a recording, only `before` and `end` are called. */
 struct run_observer {
     void *context;
 
-    /* Get each event, before and after the state has it. */
+    /* Called for each event, before and after it is applied to the state. */
     void (*before)(void *context, const struct run *run, const struct event *event);
     void (*after)(void *context, struct run *run, const struct event *event);
 
-    /* Is called before each step until the nodes are stopped.  Returns the cluster time at which
-     * to call it again if no event comes first, or TIME_NEVER. */
+    /* Called before each step until the nodes are stopped.  Returns the cluster time of the next
+     * call if no event comes first, or TIME_NEVER. */
     int64_t (*before_step)(void *context, struct run *run);
 
-    /* Gets the result, unless the run could not begin, and may change it. */
+    /* Called with the result, which it may modify.  Not called if the run could not start. */
     void (*end)(void *context, struct run *run, struct run_result *result);
 
-    /* Allows session_stream_step(), which is much faster.  Before the time that it has asked for,
-     * `before_step` may then be called only between the simulator's steps.  `after` must not act on
-     * the run, nor rely on violations or on `seq`. */
+    /* Enables the much faster session_stream_step().  Until the time it requested, before_step()
+     * may then be called only between simulator steps.  after() must not control the run, or rely
+     * on violations or on `seq`. */
     bool allows_streaming;
 };
 
-/* Plays the run to its end.  It prints nothing, and any thread may call it.  The observer may be
+/* Executes a run to its end.  Prints nothing, and may be called from any thread.  `observer` may be
  * NULL. */
 void run_execute(const struct run_spec *spec, const struct run_observer *observer,
                  struct run_result *out);
 
-/* Has a signal come, the deadline passed or stdout failed, or is the run no longer wanted? */
+/* Returns true after a signal, the deadline, a write error on stdout, or cancellation. */
 bool run_must_stop(const struct run_spec *spec);
 
-/* Makes *out the result of a run that could not be played.  `info` may be NULL. */
+/* Sets *out to the result of a run that could not be executed.  `info` may be NULL. */
 void run_result_from_error(enum err err, const struct err_info *info, struct run_result *out);
 
-/* Makes *out the result so far of a run that the caller drives.  It lists no failures. */
+/* Sets *out to the current result of a run that the caller drives.  The failure list stays
+ * empty. */
 void run_result_from_monitor(const struct monitor *monitor, int64_t now_us, struct run_result *out);
 
-/* ---- for an observer ---- */
+/* ---- functions for observers ---- */
 
-/* Of the session of a recording, only `monitor` and `now_us` are in use. */
+/* Returns the run's session.  For a recording, only `monitor` and `now_us` are valid. */
 const struct session *run_session(const struct run *self);
 
-/* Returns the line of the trace to which the current event goes back. */
+/* Returns the trace line of the current event, or for a violation the line of its cause. */
 uint64_t run_trace_line(const struct run *self, const struct event *event);
 
-/* Returns the next text that the scenario says, or NULL. */
+/* Returns the scenario's next narration text, or NULL. */
 const char *run_next_text(struct run *self);
 
-/* Plays this scenario from now on.  It is borrowed, may be NULL, and must suit the run. */
+/* Switches to `scenario`, which is borrowed, may be NULL, and must be valid for this run. */
 void run_switch_scenario(struct run *self, const struct scenario *scenario);
 
-/* Gives a command now, unless a deadline of the judges turns out to have passed and fails the run.
- */
+/* Submits a command, unless a checker's deadline has already passed and fails the run. */
 void run_submit(struct run *self, const struct command *command);
 
 /* See session_add_expectation(). */
 void run_add_expectation(struct run *self, const char *text, bool is_met);
-/* Replaces spec.min_duration_us. */
+/* Overrides run_spec.min_duration_us. */
 void run_set_min_duration(struct run *self, int64_t min_duration_us);
 
-/* Tells the progress what the observer waits for.  `description` is borrowed. */
+/* Shows in the progress display what the observer is waiting for.  `description` is borrowed. */
 void run_report_wait(struct run *self, const char *description, int64_t since_us, int64_t until_us);
 
-/* Stops the nodes.  Their last events are still to come. */
+/* Stops the nodes.  Their final events arrive later. */
 void run_end(struct run *self);

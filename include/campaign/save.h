@@ -1,5 +1,5 @@
-/* The folder in which runs are kept: NAME.ring, NAME.jsonl and NAME-logs/ of each, and a report.
- * It is made when the first run is kept.  After an error nothing more is written. */
+/* Saves runs to a folder: NAME.ring, NAME.jsonl and NAME-logs/ for each run, plus a report.  The
+ * folder is created when the first run is saved.  Nothing more is written after an error. */
 #pragma once
 
 #include <limits.h>
@@ -12,28 +12,28 @@
 #include "runtime/io/output.h"
 
 struct save_folder {
-    const char *
-        requested_path; /* borrowed: the folder; NULL: the first ringleader-failure-N that is new */
+    const char *requested_path; /* borrowed; NULL: the first unused ringleader-failure-N */
     struct overwrite_policy overwrite;
 
-    char path[PATH_MAX]; /* "" until it is made */
+    char path[PATH_MAX]; /* "" until the folder is created */
     enum err err;
     struct err_info info;
 };
 
-/* Keeps a run that was taken, gives its entry a record, and notes the folder in the results.
- * Without entry->scenario, the scenario is made of the commands that the run was given. */
+/* Saves a finished run, loads entry->record, and lists the folder in `results`.  If entry->scenario
+ * is NULL, the saved scenario consists of the run's recorded commands. */
 void save_run(struct save_folder *self, struct results *results, struct entry *entry,
               struct campaign_run *run);
 
-/* Makes the folder and notes it in the results, for a failure that has no trace. */
+/* Creates the folder and lists it in `results`, for a failure that has no trace. */
 void save_create_folder(struct save_folder *self, struct results *results);
-/* Writes the report into a folder that is made.  Shards may share one, so each has its own name. */
+/* Writes the report into the already created folder.  The file name includes the shard, since
+ * shards may share a folder. */
 void save_campaign_report(struct save_folder *self, const struct document *report,
                           struct shard_number shard);
 
-/* These two need no folder.  They give an entry the record of its run, unless it has one, and copy
- * the trace to a file.  Errors as campaign_run_ensure_trace(), and those of reading and writing. */
+/* Load entry->record from the run's trace (unless already set), or copy the trace to `path`.
+ * Neither needs the folder.  Errors: as campaign_run_ensure_trace(), plus I/O errors. */
 enum err save_load_record(struct entry *entry, struct campaign_run *run, struct err_info *info);
 enum err save_trace(struct campaign_run *run, struct overwrite_policy overwrite, const char *path,
                     struct err_info *info);

@@ -1,12 +1,12 @@
-/* The results of `run`.  A group is a scenario in one configuration. */
+/* The results of the `run` subcommand.  Each group is one scenario in one configuration. */
 #pragma once
 
 #include "campaign/results.h"
 
 enum scenario_total {
-    SCENARIO_RUNS_PER_GROUP, /* in a series, the runs of each group; else 0 */
-    SCENARIO_REAL_RUNS,      /* of subjects that run only in real time */
-    SCENARIO_CONFIGURATIONS, /* of each scenario; 0 without --with */
+    SCENARIO_RUNS_PER_GROUP, /* 0 unless the runs form a series */
+    SCENARIO_REAL_RUNS,      /* runs of subjects that only run in real time */
+    SCENARIO_CONFIGURATIONS, /* configurations per scenario; 0 without --with */
 };
 
 extern const struct results_kind scenario_results;

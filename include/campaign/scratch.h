@@ -1,5 +1,5 @@
-/* The trace and the logs of a run, until it is known whether they are kept.  They lie in the
- * launcher's folder, which is removed however the program ends. */
+/* Temporary trace and log files of a run, held until it is known whether to save them.  They are in
+ * the launcher's folder, which is removed however the program ends. */
 #pragma once
 
 #include "campaign/run.h"
@@ -8,23 +8,23 @@
 
 struct engine;
 
-/* It begins as zeroes.  A path is "" if there is no such file, which is never an error. */
+/* Zero-initialize.  An empty path means that there is no such file, which is not an error. */
 struct scratch {
     char stem[224];
     char trace[256], logs[256];
 };
 
-/* Chooses a name.  Only the main thread of the main process may call it. */
+/* Reserves a unique file name.  Call only from the main thread of the main process. */
 void scratch_reserve(struct scratch *self);
 
-/* Lets a run write there, if a name was chosen.  Each process has files of its own. */
+/* Points `spec` at the scratch files, if a name was reserved.  The paths include the process ID. */
 void scratch_prepare(struct scratch *self, struct run_spec *spec);
 
-/* Copies what programs have written to stderr, before another run gets their processes.  If they
- * have written nothing, the folder is not made. */
+/* Copies the programs' stderr to spec->scratch_logs, before another run reuses their processes.
+ * The folder is created only if there is output. */
 void scratch_save_logs(const struct run_spec *spec, const struct engine *engine);
 
-/* ERR_READ, ERR_WRITE. */
+/* Copies a file.  Errors: ERR_READ, ERR_WRITE. */
 enum err scratch_copy(const char *from, struct overwrite_policy overwrite, const char *to,
                       struct err_info *info);
 

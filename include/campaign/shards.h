@@ -1,4 +1,4 @@
-/* Reads saved results, and adds up those of the shards of one campaign.
+/* Reads saved results and merges the shards of one campaign.
  *
  *     struct shards shards = { .kinds = kinds };
  *     err = shards_read(&shards, &file, &info);          for each file
@@ -12,16 +12,18 @@
 #include "runtime/io/lines.h"
 
 struct shards {
-    const struct results_kind *const *kinds; /* that may be read; ends with NULL */
-    struct saved_shard *first;               /* owned; a list by rising index */
+    const struct results_kind *const *kinds; /* accepted kinds; NULL-terminated */
+    struct saved_shard *first;               /* owned; sorted by shard index */
 };
 
-/* Reads the results in an open file, and skips all else, such as progress or what a killed shard
- * has left.  Of two results of one shard, that with more failures counts, or else the one that
- * got further.  Errors as lines_next(), and ERR_TRACE for wrong results or another campaign's. */
+/* Reads all results in `file`, skipping other text such as progress lines or the partial output of
+ * a killed shard.  If a shard occurs twice, the copy with more failures wins, then the more
+ * complete one.  Errors: as lines_next(), and ERR_TRACE if the results are invalid or belong to
+ * another campaign. */
 enum err shards_read(struct shards *self, struct lines *file, struct err_info *info);
 
-/* Moves their sum to *out, which must own nothing.  ERR_TRUNCATED: there are none. */
+/* Moves the merged results to *out, which must not own memory.  Returns ERR_TRUNCATED if no results
+ * were read. */
 enum err shards_merge(struct shards *self, struct results *out, struct err_info *info);
 
 void shards_free(struct shards *self);

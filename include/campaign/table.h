@@ -1,7 +1,7 @@
-/* The groups of concluded results, and their table with the four numbers.
+/* Groups concluded results and renders them as a table of metrics.
  *
  *     for (struct entry_group group = { 0 }; table_next_group(results, &group);)
- *         entry_blocks_add(document, group.shown, audience);
+ *         entry_blocks_add(document, group.worst, audience);
  *     table_add(document, results, &(struct table_style){ .heading = "fault" });
  */
 #pragma once
@@ -17,22 +17,23 @@
 struct entry_group {
     struct entry *const *entry;
     size_t count;
-    const struct entry *worst; /* the first with the worst verdict; skipped only if all are */
+    /* First entry with the worst verdict; a skipped one only if all are. */
+    const struct entry *worst;
 };
 
-/* Moves on to the next group, or from zeroes to the first.  Returns false after the last. */
+/* Advances *group, which starts zeroed, to the next group.  Returns false after the last. */
 bool table_next_group(const struct results *results, struct entry_group *group);
 /* Returns whether all runs of the group were interrupted before their verdict. */
 bool table_is_interrupted(const struct entry_group *group);
 
-/* Returns a value by which one of the four numbers is sorted, the worst last, or
- * SUMMARY_UNMEASURED.  A time that had not ended is worse than all that had. */
+/* Returns the sort key of a metric (higher is worse), or SUMMARY_UNMEASURED.  A duration that was
+ * still ongoing ranks above all finished ones. */
 int64_t table_rank(const struct entry *entry, enum summary_metric metric);
 
-/* Formats entry.fault_us as the table shows it beside lost writes: "35 s". */
+/* Formats entry.fault_us as shown next to the lost writes: "35 s". */
 struct short_text table_format_fault_duration(int64_t us);
 
-/* The columns after those of enum summary_metric. */
+/* Columns that follow those of enum summary_metric. */
 enum table_column {
     APP_COLUMN = SUMMARY_METRIC_COUNT,
     REPEATED_COLUMN,
@@ -44,30 +45,30 @@ enum table_column {
 };
 
 struct table_style {
-    const char *heading; /* of the names */
+    const char *heading; /* heading of the name column */
     bool has_verdicts;
     bool omits_interrupted; /* see table_is_interrupted() */
 
-    /* Optional: a further column, for a figure of which more is worse. */
+    /* Optional: an extra column for entry.metric[extra_metric], where higher is worse. */
     const char *extra_heading;
     int extra_metric;
     struct short_text (*format_extra)(int64_t value);
 
-    /* Only for the table_stream functions, whose layout cannot depend on the rows. */
-    unsigned columns; /* a bit for each */
-    int name_cols;    /* the width of the names, with their labels */
+    /* Only for table_stream_*(), which need the layout before the rows are known. */
+    unsigned columns; /* one bit per visible column */
+    int name_cols;    /* width of the name column, including labels */
 };
 
-/* Adds a row with the medians of each group, and for several runs one with the worst values.  Of an
- * even number the median is the worse of the middle two.  A column in which nothing was measured
- * is left out.  A second table has the rows in which a store was affected.  Below them, each mark
- * is explained once. */
+/* Adds the table: for each group a row of medians and, if it has several runs, a row of worst
+ * values.  With an even count, the median is the worse of the middle two.  Columns without
+ * measurements are omitted.  A second table lists the groups whose store was affected, and a legend
+ * follows. */
 void table_add(struct document *document, const struct results *results,
                const struct table_style *style);
 
-/* These add the same table in pieces, for a terminal that shows each row as soon as it is known.
- * A row appears with the last of its `runs` entries, which need not be sorted.  The end takes
- * concluded results, and begins with the rows that have fewer entries. */
+/* Add the same table incrementally, for a terminal.  A row is added when the last of its `runs`
+ * entries arrives; the entries need not be sorted.  table_stream_end() needs concluded results, and
+ * first adds the rows that have fewer entries. */
 void table_stream_header(struct document *document, const struct table_style *style);
 void table_stream_entry(struct document *document, const struct results *results,
                         const struct table_style *style, const struct entry *entry, size_t runs);

@@ -1,5 +1,5 @@
-/* Options.  A command reads them by their names: options_has(), options_text() and
- * options_value(), which knows their defaults. */
+/* Option definitions.  Commands read options by name with options_has(), options_text() and
+ * options_value(); only the last applies defaults. */
 #pragma once
 
 #include <stdbool.h>
@@ -11,9 +11,9 @@
 #include "core/scenario/setting.h"
 #include "report/option_needs.h"
 
-/* What an option takes, and what its struct option_value then holds. */
+/* The type of an option's argument, which selects the member of struct option_value. */
 enum option_type {
-    TAKES_TEXT,       /* or nothing, if the row has no `argument` */
+    TAKES_TEXT,       /* a flag if `argument` is "" */
     TAKES_TEXTS,      /* repeatable: see `repeated` in struct options */
     TAKES_NUMBER,     /* from min to max */
     TAKES_RANGE,      /* A..B or A, from min to max */
@@ -22,44 +22,46 @@ enum option_type {
     TAKES_DURATION,   /* microseconds, at least min */
     TAKES_SPEED,      /* permille */
     TAKES_BYTES,      /* 512M or 4G, as bytes */
-    TAKES_CHOICE,     /* one of `choices`: its index */
-    TAKES_CHOICES,    /* repeatable: a bit for the index of each */
+    TAKES_CHOICE,     /* one of `choices`, stored as its index */
+    TAKES_CHOICES,    /* repeatable; one bit per choice */
     TAKES_PROPERTIES, /* repeatable: a bit for each enum property; "all" is PROPERTY_COUNT */
     TAKES_SETTINGS,   /* only for --set */
-    TAKES_SETTING,    /* only for parse.c: min is the enum setting */
+    TAKES_SETTING,    /* only for parse.c; `min` holds the enum setting */
 };
 
 struct option_row {
     const char *name;     /* without the dashes; NULL ends a table */
-    const char *argument; /* as --help calls it, "" for a flag; shells complete FILE and DIR */
-    const char *help;     /* NULL: --help lists the words */
+    const char *argument; /* placeholder in --help, "" for a flag; shells complete FILE and DIR */
+    const char *help;     /* NULL: --help lists the choices */
     enum option_type type;
-    char letter;     /* of the short form; 0: there is none */
-    bool is_setting; /* it is rare: `--set NAME=VALUE` gives it, and `list settings` lists it */
+    char letter;     /* short option, or 0 */
+    bool is_setting; /* given as `--set NAME=VALUE`, and listed by `list settings` */
     uint64_t min, max;
-    const char *const *choices;      /* ends with NULL */
-    const char *(*choice_at)(int i); /* instead, for a list that is computed; NULL after the last */
-    /* The default as it would be typed, or NULL.  Help prints it and options_value() reads it, so
-     * `help` never names it. */
+    const char *const *choices; /* NULL-terminated */
+    /* Computed alternative to `choices`; returns NULL past the last. */
+    const char *(*choice_at)(int i);
+    /* The default as it would be typed, or NULL.  It is appended to the help automatically, so
+     * `help` must not repeat it. */
     const char *default_value;
-    const char *program_default; /* instead, where the nodes are programs; or NULL */
+    const char *program_default; /* the default when the nodes are programs, or NULL */
 
-    /* When it takes effect.  In any other case it is a usage error. */
-    unsigned needs;                     /* NEEDS() bits, all of which must be met */
-    const char *const *requires_one_of; /* options of which one must be given, too; or NULL */
-    const char *conflicts_with;         /* an option that must not be given; or NULL */
-    bool is_repeatable;                 /* each value counts; the repeatable types imply this */
+    /* Conditions for using the option.  Violating one is a usage error. */
+    unsigned needs; /* NEEDS() bits, all of which must be met */
+    /* At least one of these options must also be given; may be NULL. */
+    const char *const *requires_one_of;
+    const char *conflicts_with; /* may be NULL */
+    bool is_repeatable;         /* may be given several times; implied by the repeatable types */
 };
 
 #define WORD_LIST(...) ((const char *const[]){ __VA_ARGS__, NULL })
 
-/* From a hundredth of real time to ten times it: the range of the dashboard's speeds. */
+/* The range of speeds, relative to real time. */
 #define SPEED_MIN 0.01
 #define SPEED_MAX 10
 
 enum { JOBS_MAX = 256 };
 
-/* Rows that several commands have. */
+/* Options shared by several commands. */
 /* clang-format off */
 #define FORCE_OPTION \
     { "force", "", "overwrite existing files of any kind", \
@@ -86,20 +88,20 @@ enum { JOBS_MAX = 256 };
       .needs = NEEDS(FILES), .is_repeatable = true }
 /* clang-format on */
 
-/* Returns "all", then the name of each property, and then NULL. */
+/* Returns choice `i` of --require: "all", then each property name, then NULL. */
 const char *property_choice(int i);
 
-/* The settings of a run (setting.h) are options, too.  A command names the ones that it takes. */
+/* Run settings (setting.h) are also options.  Each command lists the ones that it accepts. */
 #define ALL_SETTINGS (~(SETTING_BIT(NAME) | SETTING_BIT(PROGRAM)))
 
 enum { OPTION_CHOICES_MAX = 64 }; /* TAKES_CHOICES has a bit for each */
 _Static_assert((int)SETTING_CHOICES_MAX <= (int)OPTION_CHOICES_MAX, "a setting is an option, too");
 
-/* Returns what stands before the row's name on the command line: "--" or "--set ". */
+/* Returns the row's prefix on the command line: "--" or "--set ". */
 const char *option_row_prefix(const struct option_row *row);
-/* The i-th of the row's own `choices`; NULL after the last, and if it has none. */
+/* Returns the row's choice `i`, or NULL past the last. */
 const char *option_row_choice(const struct option_row *row, int i);
-/* The fixed words that an option takes, also if it is a setting.  Returns their number. */
+/* Stores the allowed values of an option or setting in `choices`, and returns their number. */
 int option_row_choices(const struct option_row *row, const char *choices[OPTION_CHOICES_MAX]);
-/* The row's own words as "text, json or tap". */
+/* Appends the row's choices as "text, json or tap". */
 void option_row_join_choices(const struct option_row *row, struct text *out);

@@ -1,5 +1,5 @@
-/* A parsed command line.  Options are looked up by their long name; each command declares its
- * own (cli/subcommands.h).  One that the command does not have counts as not given. */
+/* A parsed command line.  Options are looked up by long name; each command declares its own
+ * (cli/subcommands.h).  An option that the command does not have counts as not given. */
 #pragma once
 
 #include <stdbool.h>
@@ -23,7 +23,7 @@ struct option_value {
     const char *name; /* static storage */
     const char *text; /* as given, borrowed from argv; "" for a flag */
 
-    /* What the text means, by the option's enum option_type. */
+    /* The parsed value; enum option_type selects the member. */
     union {
         uint64_t number;           /* TAKES_NUMBER */
         struct number_range range; /* TAKES_RANGE */
@@ -33,45 +33,45 @@ struct option_value {
         uint64_t speed_permille;   /* TAKES_SPEED */
         uint64_t bytes;            /* TAKES_BYTES */
         uint64_t choice_index;     /* TAKES_CHOICE */
-        uint64_t choice_bits; /* TAKES_CHOICES TAKES_PROPERTIES: a bit for each that was given */
+        uint64_t choice_bits;      /* TAKES_CHOICES and TAKES_PROPERTIES: one bit per value given */
     };
 };
 
 struct options {
-    const char *command;      /* its name; "" for the dashboard */
-    struct settings settings; /* the options that are settings of a run */
+    const char *command;      /* command name; "" for the dashboard */
+    struct settings settings; /* the options that are run settings */
     int value_count;
     struct option_value value[OPTIONS_MAX]; /* all other options that were given */
     int repeated_count;
-    const char *repeated[OPTIONS_REPEATED_MAX]; /* each text of the command's repeatable option */
+    const char *repeated[OPTIONS_REPEATED_MAX]; /* the values of the command's repeatable option */
     int given_count;
-    struct parsed_option given[PARSED_OPTIONS_MAX]; /* every option, settings too, in its order */
+    /* All options and settings, in command-line order. */
+    struct parsed_option given[PARSED_OPTIONS_MAX];
     int operand_count;
     char *const *operands;
-    char *const *program; /* the words after `--`, also in the settings; NULL: none */
+    char *const *program; /* the arguments after `--` (also stored in `settings`), or NULL */
 };
 
-/* Adds the value, or replaces the one of its name. */
+/* Adds an option value, replacing any with the same name. */
 void options_set(struct options *self, struct option_value value);
-/* Was the option with this long name given? */
 bool options_has(const struct options *self, const char *name);
 /* Returns the value as it was typed, or NULL if the option was not given. */
 const char *options_text(const struct options *self, const char *name);
 
-/* These return the value, or `fallback` if the option was not given.  Each must fit the option's
- * type.  For the other types, and for the preset of a row, there is options_value(). */
+/* Return the value, or `fallback` if the option was not given.  The option must have the matching
+ * type.  Use options_value() for other types and for a row's default. */
 uint64_t options_number(const struct options *self, const char *name, uint64_t fallback);
 int64_t options_us(const struct options *self, const char *name, int64_t fallback);
 uint64_t options_choice_bits(const struct options *self, const char *name, uint64_t fallback);
 
-/* Makes the built-in scenario that demonstrates these nodes the only operand. */
+/* Sets the only operand to the demo scenario for the chosen nodes. */
 void options_choose_demo(struct options *self);
-/* Was the option given with this value? */
+/* Returns true if the option was given with `value`. */
 bool options_is(const struct options *self, const char *name, const char *value);
 
-/* ==== What the lower layers are told.  The results borrow from the command line. */
+/* ---- requests for the lower layers; the results point into the command line ---- */
 
-/* From --force, the operands, --keys and --trace. */
+/* Returns the overwrite policy from --force, the operands, --keys and --trace. */
 struct overwrite_policy options_overwrite_policy(const struct options *self);
-/* From the operands and options of a command that draws the dashboard. */
+/* Returns the dashboard's options. */
 struct tui_options options_tui(const struct options *self);

@@ -1,11 +1,11 @@
-/* The list of subjects, from which each main() takes those that its program has. */
+/* The list of subjects.  Each main() selects those of its build. */
 #pragma once
 
 #include <stddef.h>
 
 #include "core/trace/subject.h"
 
-/* ALWAYS(NAME) stands for `const struct subject subject_NAME`.  A new one goes last. */
+/* ALWAYS(NAME) refers to `const struct subject subject_NAME`.  Add new subjects at the end. */
 #define SUBJECTS(ALWAYS, IN_FULL_BUILD, IN_MINIMAL_BUILD)                                          \
     ALWAYS(builtin)                                                                                \
     ALWAYS(program)                                                                                \
@@ -21,7 +21,7 @@ SUBJECTS(X, X, X)
 #define WITH_SUBJECT(name) &subject_##name,
 #define WITHOUT_SUBJECT(name)
 
-/* The items of a list for subjects_register(), with its NULL. */
+/* NULL-terminated initializers for subjects_register(). */
 #define FULL_SUBJECTS SUBJECTS(WITH_SUBJECT, WITH_SUBJECT, WITHOUT_SUBJECT) NULL
 #define MINIMAL_SUBJECTS SUBJECTS(WITH_SUBJECT, WITHOUT_SUBJECT, WITH_SUBJECT) NULL
 #define COMMON_SUBJECTS SUBJECTS(WITH_SUBJECT, WITHOUT_SUBJECT, WITHOUT_SUBJECT) NULL

@@ -1,4 +1,4 @@
-/* What was typed, and the commands that repeat all or a part of it. */
+/* Records the user's command line, and formats variants of it that reproduce a run. */
 #pragma once
 
 #include <stdbool.h>
@@ -10,10 +10,10 @@ struct settings;
 enum { COMMAND_LINE_BYTES = 16384, PARSED_OPTIONS_MAX = 256, COMMAND_LINE_EDITS_MAX = 6 };
 
 struct parsed_option {
-    const char *name; /* the long one, as --help lists it; static storage */
+    const char *name; /* the long name, as in --help; static */
     const char *text; /* borrowed from argv; "" for a flag */
     bool has_text;
-    bool is_setting; /* it follows --set */
+    bool is_setting; /* passed through --set */
     unsigned needs;  /* see report/option_needs.h */
 };
 
@@ -23,23 +23,25 @@ struct command_line {
     int option_count;
     char *const *operands;
     int operand_count;
-    char *const *program; /* the words after `--`; NULL: none */
+    char *const *program; /* the arguments after `--`, or NULL */
 };
 
 /* For example { .without = { "time" }, .with = { { "only", "kill" } } }. */
 struct command_line_edits {
-    const char *without[COMMAND_LINE_EDITS_MAX]; /* names of options */
+    const char *without[COMMAND_LINE_EDITS_MAX]; /* names of options to remove */
     struct {
         const char *name, *text;
         bool is_setting;
-    } with[COMMAND_LINE_EDITS_MAX]; /* each replaces the options of its name, unless that is NULL */
-    unsigned unmet_needs;           /* options with one of these are left out */
-    const char *operand;            /* in place of all; or NULL */
-    const struct settings *options; /* are added as options; or NULL */
-    const struct settings *program; /* their program, if the line has none; or NULL */
+        /* Options to add, each replacing those of the same name.  Entries with a NULL name are
+         * ignored. */
+    } with[COMMAND_LINE_EDITS_MAX];
+    unsigned unmet_needs;           /* options with one of these needs are removed */
+    const char *operand;            /* replaces all operands; may be NULL */
+    const struct settings *options; /* settings to add as options; may be NULL */
+    const struct settings *program; /* supplies the program if the line has none; may be NULL */
 };
 
-/* Writes the line for a shell, with every word quoted that needs it.  It leaves out --shard, and
- * the options that only say where the results go.  If it does not fit, *out is empty. */
+/* Appends the edited command line, quoted for a shell.  Omits --shard and the options that only
+ * control output.  If the line does not fit, *out is left empty. */
 void command_line_format(const struct command_line *self, const struct command_line_edits *edits,
                          struct text *out);

@@ -1,7 +1,7 @@
-/* The story that is told with the failures of a run.
+/* The incident summary that is printed with a run's failures.
  *
- * It has every step of the incidents in which something failed.  Of the incidents before and
- * between them it has what may have led there: the causes, the changes of leader and the damage.
+ * It has every step of the incidents in which something failed.  From the incidents before and
+ * between them, it has only the causes, the leader changes and the damage.
  */
 #pragma once
 
@@ -18,37 +18,38 @@ enum { INCIDENT_SUMMARY_STEPS_MAX = 80 };
 
 struct incident_summary {
     int count;
-    uint64_t omitted_count;                                 /* steps for which there was no room */
-    struct incident_step steps[INCIDENT_SUMMARY_STEPS_MAX]; /* in the order of time */
+    uint64_t omitted_count;                                 /* steps that did not fit */
+    struct incident_step steps[INCIDENT_SUMMARY_STEPS_MAX]; /* chronological */
 };
 
-/* Follows a run.  It must stay where it is. */
+/* Builds a summary from a run's events.  Do not copy or move it after initialization. */
 struct incident_collector {
-    struct incident_sink sink; /* first, so that its functions find the rest */
+    struct incident_sink sink; /* must be first: its callbacks cast to the collector */
     struct incident incident;
     struct incident_summary *out;
-    struct incident_summary all; /* also what has happened since the last failure */
-    struct incident_step previous[INCIDENT_STEPS_MAX]; /* of the last incident, what `all` lacks */
+    struct incident_summary all; /* also includes the steps since the last failure */
+    /* The last incident's steps that are not in `all`. */
+    struct incident_step previous[INCIDENT_STEPS_MAX];
     int previous_count;
-    bool has_failed;  /* the current incident */
-    uint64_t dropped; /* of its steps, those that matter only if it fails */
+    bool has_failed;  /* the current incident includes a failure */
+    uint64_t dropped; /* dropped steps that matter only if the incident fails */
 };
 
-/* `out` is borrowed, and is complete after incident_collector_end(). */
+/* Initializes the collector.  `out` is borrowed, and is complete after incident_collector_end(). */
 void incident_collector_init(struct incident_collector *self, struct incident_summary *out);
-/* The next event, with the state before it. */
+/* Handles an event; `before` is the state that precedes it. */
 void incident_collector_on_event(struct incident_collector *self, const struct state *before,
                                  const struct event *event);
-/* The event that it has just had is a failure of the run. */
+/* Marks the last event as a failure of the run. */
 void incident_collector_on_failure(struct incident_collector *self);
-/* The run has ended with this state. */
+/* Completes the summary with the run's final state. */
 void incident_collector_end(struct incident_collector *self, const struct state *state);
 
-/* Appends the line with this number, from 0: a step with its time, or at the end how many are left
- * out.  Returns false if there is no such line. */
+/* Appends line `number` (from 0): a step with its time or, at the end, the number of omitted steps.
+ * Returns false if there is no such line. */
 bool incident_summary_line(const struct incident_summary *self, int number, struct text *out);
 /* Appends a step with its time. */
 void incident_step_add_line(const struct incident_step *step, struct text *out);
-/* Writes a step as an object of JSON: its time, its sentences, its claim, and the `seq` of the
- * events that it rests on. */
+/* Writes a step as a JSON object: its time, its sentences, its kind, and the `seq` of its
+ * evidence. */
 void incident_step_write_json(const struct incident_step *step, struct writer *out);

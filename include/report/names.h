@@ -1,4 +1,4 @@
-/* The names of the nodes in a timeline.  Those from log files can be of any length. */
+/* Shortens node names for a timeline.  Names from log files can be of any length. */
 #pragma once
 
 #include "core/base/node.h"
@@ -11,8 +11,8 @@ struct names {
     char name[NODES_MAX][NAME_BYTES];
 };
 enum { NAME_COLS_MIN = 3 };
-/* Shortens them to `cols` columns and keeps them distinct.  What they share is dropped first.
- * A numbered name gets at most 12 columns, since its number tells it apart. */
+/* Shortens the names to `cols` columns, keeping them distinct.  Common prefixes and suffixes are
+ * dropped first.  If the names have to be numbered, they get at most 12 columns. */
 void names_fit(struct names *out, const struct names *full, int cols);
-/* Returns the columns that the longest name takes. */
+/* Returns the width of the longest name, in columns. */
 int names_cols(const struct names *self);

@@ -1,11 +1,12 @@
-/* What an option may need in order to take effect.
+/* The preconditions ("needs") under which an option takes effect.
  *
- * Each option lists its needs in its row (cli/option_row.h), and a command works out which needs
- * its situation leaves unmet.  An option with an unmet need is a usage error, and is left out of
- * the commands that are printed to reproduce a failure. */
+ * Each option lists its needs in its row (cli/option_row.h), and each subcommand determines which
+ * needs are unmet.  An option with an unmet need is a usage error, and is omitted from the commands
+ * that are printed to reproduce a failure.
+ */
 #pragma once
 
-/* symbol, and the error message after the option's name.  The first unmet need is reported. */
+/* X(symbol, error message after the option's name).  The first unmet need is reported. */
 #define OPTION_NEEDS(X)                                                                            \
     X(NEW_RUN, "is for a new run, not for a trace")                                                \
     X(SIMULATED, "is not for a real system or a service")                                          \
@@ -32,7 +33,7 @@ enum option_need {
 #undef X
 };
 
-/* Sets of needs are `unsigned`, with a bit for each. */
+/* A set of needs is an `unsigned` bit mask. */
 #define NEEDS(symbol) (1u << NEED_##symbol)
-/* The set with this need, or the empty set if it is met. */
+/* The bit for this need if it is unmet, and otherwise 0. */
 #define UNMET_UNLESS(symbol, is_met) ((is_met) ? 0u : NEEDS(symbol))

@@ -1,4 +1,4 @@
-/* The phrases of a report that depend on what is under test. */
+/* The report texts that depend on the subject. */
 #pragma once
 
 #include <stdbool.h>
@@ -10,32 +10,35 @@
 #include "core/trace/summary.h"
 #include "report/command_line.h"
 
-/* The pointers are to static storage.  Each is whole sentences, unless an example shows less. */
+/* All pointers are to static strings.  Each is a complete sentence, unless an example shows
+ * otherwise. */
 struct report_phrases {
-    char name[2 * PROGRAM_BYTES]; /* for a title: "./raft", "the built-in election" */
-    char
-        description[2 * PROGRAM_BYTES]; /* what ran, on how many nodes, and in which kind of time */
+    char name[2 * PROGRAM_BYTES];        /* for a title: "./raft", "the built-in election" */
+    char description[2 * PROGRAM_BYTES]; /* what ran, on how many nodes, and whether simulated */
 
     const char *definition[SUMMARY_METRIC_COUNT];
-    bool omits_lost_writes;       /* the report of a single run shows only the three times */
-    const char *precision;        /* for a legend: how exact the times are; or NULL */
-    const char *harmless_overlap; /* why two nodes that claimed to lead were no split brain */
+    bool omits_lost_writes;       /* the report of a single run shows only the three durations */
+    const char *precision;        /* how precise the times are, for a legend; or NULL */
+    const char *harmless_overlap; /* why two nodes claiming to lead were not a split brain */
 
-    const char *check[PROPERTY_COUNT]; /* what follows "This is the check that" */
-    const char *setting[SETTINGS_MAX]; /* what it meant; NULL: it does not matter to the result */
-    const char *node_part;             /* what can be down in a node that runs: "a part" */
+    const char *check[PROPERTY_COUNT]; /* completes "This is the check that" */
+    /* What the setting meant; NULL if irrelevant to the result. */
+    const char *setting[SETTINGS_MAX];
+    const char *node_part; /* what can be down in a running node: "a part" */
 
-    const char *setting_comment[SETTINGS_MAX]; /* in a scenario that repeats the run; or NULL */
-    const char *prerequisites;                 /* what it takes to repeat it, or NULL */
-    const char *irreproducible_reason;         /* why the header is not enough, or NULL */
-    struct parsed_option missing_option; /* what the reader must then fill in: "--store STORE" */
+    const char *setting_comment[SETTINGS_MAX]; /* for a scenario that reproduces the run; or NULL */
+    const char *prerequisites;                 /* what is needed to reproduce the run; or NULL */
+    /* Why the header is not enough to reproduce the run; or NULL. */
+    const char *irreproducible_reason;
+    /* An option that the reader must fill in: "--store STORE". */
+    struct parsed_option missing_option;
 
     const char *store_definition[SUMMARY_METRIC_COUNT]; /* needed with summary_of_store() */
 };
 
 /* Returns the phrases for a run with this header. */
 struct report_phrases phrases_of(const struct trace_header *header);
-/* Adds ", with the rule vote-once switched off" for each such rule, to follow the `name`. */
+/* Appends ", with the rule vote-once switched off" for each broken rule, to follow `name`. */
 void phrases_add_broken_rules(const struct trace_header *header, struct text *out);
-/* Writes the usual `description`, for nodes of something that has this name. */
+/* Appends the default `description`, for a system called `name`. */
 void phrases_describe_nodes(const struct trace_header *header, const char *name, struct text *out);

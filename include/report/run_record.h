@@ -1,7 +1,8 @@
-/* What a report keeps of one run: its timeline, what was done, and its whole story.
+/* The data that a report needs about one run: its timeline, its commands and checks, and all
+ * incident steps.
  *
- * It is made from events alone, so a live run and its trace give the same.  Its memory
- * is bounded: of a long list it keeps the beginning and the end.
+ * A record is built from events alone, so a live run and its trace give the same result.  Its
+ * memory is bounded: a long list retains only its beginning and its end.
  */
 #pragma once
 
@@ -20,28 +21,29 @@
 
 enum { RECORD_LIST_MAX = 2000 }; /* fewer than the lines of a scenario */
 
-/* A list in the order of time. */
+/* A chronological list. */
 struct record_list {
     struct buffer items;
-    uint64_t dropped_count; /* these came after the first RECORD_LIST_MAX / 2 */
+    uint64_t dropped_count; /* items dropped after the first RECORD_LIST_MAX / 2 */
 };
 
-/* What the nodes of a command were when it was given, and what it did to them. */
+/* The state of the nodes when a command was issued, and which of them it affected. */
 struct command_context {
     struct roles roles;
-    struct node_set leader;          /* roles.leader, unless its lease was over */
-    struct node_set live;            /* not down */
-    struct node_set running;         /* neither down nor paused */
-    struct node_set wiped;           /* their next start finds an empty disk */
-    struct node_set affected;        /* a kill does nothing to a node that is down, and so on */
-    struct node_set partly_affected; /* `revive`, `resume`: where only a part was down, or paused */
+    struct node_set leader;   /* roles.leader, unless its lease had expired */
+    struct node_set live;     /* not down */
+    struct node_set running;  /* neither down nor paused */
+    struct node_set wiped;    /* will start with an empty disk */
+    struct node_set affected; /* e.g. a kill does not affect a node that is down */
+    /* `revive`, `resume`: nodes that were only partly down or paused. */
+    struct node_set partly_affected;
 };
 
 struct run_record {
-    struct summary_intervals intervals; /* first, so that its callback finds the rest */
+    struct summary_intervals intervals; /* must be first: its callback casts to the record */
     struct trace_header header;
     struct state state;
-    struct incident incident; /* of the current incident */
+    struct incident incident; /* the current incident */
     struct role_tracker tracker;
     struct timeline timeline;
     struct record_list actions;  /* of struct event: commands, expectations and violations */
@@ -54,24 +56,25 @@ struct run_record {
         polled_state[NODES_MAX]; /* a polled node's "starting" or "unknown"; else LANE_NONE */
 };
 
-/* Returns an empty record, or NULL without memory.  The header is copied. */
+/* Returns an empty record, or NULL if memory runs out.  The header is copied. */
 struct run_record *run_record_new(const struct trace_header *header);
-/* Frees it.  NULL is allowed. */
+/* Frees the record, which may be NULL. */
 void run_record_free(struct run_record *self);
 
-/* Begins with this state, because the events before it are no longer known. */
+/* Starts the record from `state`, for a run whose earlier events are no longer available. */
 void run_record_start_from(struct run_record *self, const struct state *state);
-/* Takes the next event.  With NULL it does nothing, for callers that may write no report. */
+/* Records the next event.  Does nothing if `self` is NULL. */
 void run_record_on_event(struct run_record *self, const struct event *event);
-/* Completes the record of a run that has ended at now_us, or with its last event if that is later.
- * With NULL it does nothing. */
+/* Completes the record at `now_us`, or at the last event if that is later.  Does nothing if `self`
+ * is NULL. */
 void run_record_end(struct run_record *self, int64_t now_us);
 
-/* Returns what the lane of a node shows at now_us, by its role. */
+/* Returns the lane state for a node's role at `now_us`. */
 enum lane_state run_record_lane_state(const struct run_record *self, uint8_t node, int64_t now_us);
 
 /* Return the items of the two lists, and their number in *count. */
 const struct event *run_record_actions(const struct run_record *self, int *count);
 const struct incident_step *run_record_steps(const struct run_record *self, int *count);
-/* Returns the scene of the action with this index, which is empty unless that is a command. */
+/* Returns the context of the action with this index, which is empty unless the action is a
+ * command. */
 const struct command_context *run_record_context(const struct run_record *self, int action);

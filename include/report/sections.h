@@ -1,6 +1,6 @@
-/* The parts that the reports of all commands are made of.  Each function adds blocks to a
- * document, without a heading unless it says so.  A record is borrowed until the document is
- * freed, and must have ended. */
+/* The sections shared by the reports of all subcommands.  Each function adds blocks to a document,
+ * without a heading unless noted.  A record must have ended, and is borrowed until the document is
+ * freed. */
 #pragma once
 
 #include <stdbool.h>
@@ -13,49 +13,49 @@
 #include "report/document.h"
 #include "report/run_record.h"
 
-/* The title, and below it a sentence about the report, which may be "", and when it was written. */
+/* Adds the title, followed by `description` (which may be "") and the date. */
 void sections_add_title(struct document *document, const char *title, const char *description);
-/* A paragraph for each rule of the built-in election that was switched off.  It belongs before the
- * verdict, which a reader would otherwise take for a defect of the election. */
+/* Adds a paragraph for each broken rule of the built-in election.  Call before adding the verdict,
+ * so that readers do not mistake a failure for a defect of the election. */
 void sections_add_broken_rules(struct document *document, struct rule_set broken);
-/* The title of a report on one run, and the rules that were switched off in it. */
+/* Adds the title of a report on one run, and the run's broken rules. */
 void sections_add_run_title(struct document *document, const struct trace_header *header);
-/* Returns how a verdict with this exit code stands out. */
+/* Returns the tone of the verdict for this exit code. */
 enum tone sections_verdict_tone(int exit_code);
-/* The word of the verdict for this exit code, and its reason. */
+/* Adds the verdict for this exit code, with its reason. */
 void sections_add_verdict(struct document *document, int exit_code, const char *reason);
-/* The properties that could not be checked, if there are any. */
+/* Adds a note for each property that could not be checked. */
 void sections_add_unchecked(struct document *document, const struct unchecked *unchecked);
 
-/* The four numbers with their definitions. */
+/* Adds the metrics with their definitions. */
 void sections_add_metrics(struct document *document, const struct summary *summary,
                           const struct trace_header *header);
-/* Likewise for summary_of_store(), under a heading. */
+/* Adds the metrics from summary_of_store(), under a heading. */
 void sections_add_store_metrics(struct document *document, const struct summary *store,
                                 const struct trace_header *header);
-/* The four numbers in one line, for one of several runs. */
+/* Adds the metrics in one line, for one of several runs. */
 void sections_add_metrics_line(struct document *document, const struct summary *summary,
                                const struct trace_header *header);
-/* How busy the machine was, if that can have changed the numbers and has not been said. */
+/* Adds a note if machine load may have affected the metrics; at most once per document. */
 void sections_add_busy_note(struct document *document, enum block_kind kind,
                             const struct summary *summary);
-/* That two nodes claimed to lead, where the numbers alone would not let a reader guess it. */
+/* Adds a note that two nodes claimed to lead, if the metrics do not show that. */
 void sections_add_overlap_note(struct document *document, const struct summary *summary,
                                const struct trace_header *header);
-/* The definitions of the four numbers. */
+/* Adds the definitions of the metrics. */
 void sections_define_metrics(struct document *document, const struct trace_header *header);
 
-/* The timeline up to until_us, which may lie beyond its end, and close-ups where it needs them. */
+/* Adds the timeline up to `until_us`, which may lie beyond its end, and any close-ups. */
 void sections_add_timeline(struct document *document, const struct run_record *record,
                            int64_t until_us);
-/* A table of the commands, the expectations and the violations. */
+/* Adds a table of the commands, expectations and violations. */
 void sections_add_actions(struct document *document, const struct run_record *record);
-/* With their headings: the timeline, what was done, and the story. */
+/* Adds the timeline, the actions and the incident summary, with headings. */
 void sections_add_history(struct document *document, const struct run_record *record);
-/* For one of several runs: what was done and the story, folded. */
+/* Adds the actions and the incident summary in a collapsed section, for one of several runs. */
 void sections_add_folded_history(struct document *document, const struct run_record *record);
 
-/* A row for each setting that mattered, with its name, its value and its meaning. */
+/* Adds a row for each relevant setting: name, value and meaning. */
 void sections_add_setting_rows(struct document *document, const struct trace_header *header);
-/* The versions, and the settings of a run. */
+/* Adds a table of the versions and settings of a run. */
 void sections_add_settings_table(struct document *document, const struct run_record *record);

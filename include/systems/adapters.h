@@ -1,21 +1,23 @@
-/* The files of src/adapters that are built into the program, and the scenarios for real systems. */
+/* The files from src/adapters that are embedded in the program, and the scenarios for real
+ * systems. */
 #pragma once
 
 #include "runtime/io/builtin.h"
 
-/* The Python package, and run.py beside it.  Their names are their paths below src/adapters. */
+/* The Python package and run.py, named by their paths under src/adapters. */
 extern const struct builtin python_files[];
 
-/* The names and titles of its classes.  These rows have no text. */
+/* The names and titles of the adapter classes.  These entries have no content. */
 extern const struct builtin systems[]; /* the real systems */
-extern const struct builtin stores[];  /* the servers that are only the store of a lock */
+extern const struct builtin stores[];  /* servers that are only used as a lock store */
 extern const int system_count;
 
-/* Scenarios for one real system.  The second line of each is a comment with the command to run. */
+/* Scenarios for a specific real system.  The second line of each is a comment with the command to
+ * run. */
 extern const struct builtin system_scenarios[];
 
-/* The real system that a command's first word names, or NULL. */
+/* Returns the real system named by the first word of `command`, or NULL. */
 const struct builtin *system_find(const char *command);
 
-/* The same among `stores`. */
+/* Returns the store named by the first word of `command`, or NULL. */
 const struct builtin *store_find(const char *command);

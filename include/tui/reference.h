@@ -1,9 +1,9 @@
-/* What the help and the man page say about the dashboard. */
+/* The dashboard's part of the help and the man page. */
 #pragma once
 
 #include "runtime/io/manual.h"
 
-/* The i-th word of --view; NULL: no more. */
+/* Returns choice `i` of --view, or NULL past the last. */
 const char *reference_view_name(int i);
-/* Lists the keys of every page, and the statements of a script for --keys. */
+/* Lists the keys of every page. */
 void reference_keys(struct manual *out);

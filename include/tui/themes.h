@@ -1,4 +1,4 @@
-/* What the dashboard can look like. */
+/* The dashboard's colour themes. */
 #pragma once
 
 /* The themes: symbol, name.  Their colours are in tui/draw/style.h.  The default is NEUTRAL,

@@ -1,4 +1,4 @@
-/* What the dashboard is asked to show, and how.  All pointers are borrowed; NULL: not asked for. */
+/* The dashboard's options.  All pointers are borrowed, and NULL if the option was not given. */
 #pragma once
 
 #include <stdbool.h>
@@ -9,50 +9,50 @@
 #include "runtime/io/output.h"
 #include "tui/themes.h"
 
-/* The size of a screen without a terminal, and the largest. */
+/* The screen size without a terminal, and the maximum size. */
 #define SCREEN_COLS 80
 #define SCREEN_ROWS 24
 #define SCREEN_COLS_MAX 320
 #define SCREEN_ROWS_MAX 110
 
 struct tui_options {
-    /* What is shown. */
-    char *const *sources; /* the scenario's name or file, or the recording's */
+    /* Input. */
+    char *const *sources; /* scenario name or file, or trace file */
     int source_count;
-    bool is_replay;            /* sources[0] is a trace, and there is no new run */
-    bool begins_course;        /* at the first lesson that is not done */
-    const char *scenario_text; /* the lines of a scenario that has no file */
-    struct settings settings;  /* they override the scenario's */
-    const char *compare;       /* a second world, as comparison_parse() reads it */
+    bool is_replay;            /* sources[0] is a trace to replay */
+    bool begins_course;        /* start at the first unfinished lesson */
+    const char *scenario_text; /* an inline scenario */
+    struct settings settings;  /* override the scenario's settings */
+    const char *compare;       /* the comparison cluster, in the syntax of comparison_parse() */
 
-    /* Where it begins. */
+    /* Initial position. */
     bool has_at;
     int64_t at_us;
-    const char *view; /* the name of the page that is open */
+    const char *view; /* name of the initial page */
 
-    /* How it looks. */
-    int cols, rows; /* 0: those of the terminal */
+    /* Appearance. */
+    int cols, rows; /* 0: the terminal's size */
     bool has_theme;
     enum theme theme;
     bool no_color, ascii;
 
-    /* How it behaves. */
+    /* Behaviour. */
     bool has_speed;
-    uint32_t speed_permille; /* 0: the dashboard chooses, moment by moment */
-    size_t history_bytes;    /* memory for the past; 0: HISTORY_BYTES_MAX */
-    bool readonly;           /* keys that act on the cluster do nothing */
-    const char *keys;        /* a file of keys to play */
-    bool no_terminal;        /* they are played without a terminal */
+    uint32_t speed_permille; /* 0: automatic */
+    size_t history_bytes;    /* memory limit of the history; 0: HISTORY_BYTES_MAX */
+    bool readonly;           /* disable the keys that change the cluster */
+    const char *keys;        /* key script file */
+    bool no_terminal;        /* run the key script without a terminal */
 
-    /* What it writes. */
+    /* Output. */
     const char *trace;
     const char *keep;     /* a folder for the nodes' logs */
     const char *record;   /* an asciicast of the screen */
-    const char *progress; /* which lessons are done, in place of the usual file */
-    bool force;           /* files of another kind may be replaced */
+    const char *progress; /* overrides the default progress file */
+    bool force;           /* allow overwriting files of another type */
 };
 
-/* Which files the dashboard's outputs may replace. */
+/* Returns the overwrite policy for the dashboard's outputs. */
 static inline struct overwrite_policy tui_options_overwrite_policy(const struct tui_options *self) {
     return (struct overwrite_policy){
         .force = self->force,

@@ -1,5 +1,5 @@
-/* The loop of a campaign: ask for runs while there is room, wait for one to end, and hand out the
- * results whose turn has come. */
+/* The campaign's main loop: requests runs while there is capacity, waits for one to finish, and
+ * delivers the results in order. */
 #include "campaign/campaign.h"
 
 #include <inttypes.h>
@@ -20,27 +20,27 @@
 #include "runtime/threads/sys.h"
 #include "runtime/threads/waiting.h"
 
-/* A real cluster may fail to start by chance, but not so often. */
+/* A real cluster occasionally fails to start; this many failures are not chance. */
 enum { FAILED_STARTS_MAX = 3 };
 
 struct scheduler {
     struct campaign *campaign;
     struct campaign_limits limits;
-    const struct executor *executor; /* NULL: in turn */
-    void *executor_state;            /* what that has opened */
+    const struct executor *executor; /* NULL: sequential */
+    void *executor_state;            /* from executor->open() */
 
-    struct job *jobs; /* that have not been taken, in the order of next() */
+    struct job *jobs; /* undelivered jobs, in next() order */
     int job_count;
     struct job *next_repeat; /* the next repeat of the last run, or NULL */
 
-    bool has_started; /* some cluster */
+    bool has_started; /* at least one cluster has started */
     int failed_starts;
     struct err_info last_error;
 };
 
-/* ---- one job ---- */
+/* ---- jobs ---- */
 
-/* Returns a job with a copy of the run, or with zeroes for NULL.  NULL without memory. */
+/* Returns a new job with a copy of `run` (zeroed if `run` is NULL), or NULL if out of memory. */
 static struct job *job_new(const struct campaign *campaign, const struct campaign_run *run) {
     struct job *self = calloc(1, sizeof *self + campaign->private_data_bytes);
     if (self == NULL)
@@ -89,7 +89,7 @@ struct campaign_run *campaign_execute_one(const struct campaign *self,
     return &job->run;
 }
 
-/* Plays a copy of a simulated run into the scratch files of the run itself. */
+/* Executes a simulated run again to fill its scratch files. */
 static enum err record_again(struct campaign_run *run, struct err_info *info) {
     struct job *rerun = job_new(((struct job *)run)->campaign, run);
     if (rerun == NULL)
@@ -156,7 +156,7 @@ static void check_limits(struct scheduler *self) {
         end_early(self, ENDING_TIME_LIMIT);
 }
 
-/* ---- asking for runs ---- */
+/* ---- requesting runs ---- */
 
 static struct job *new_job_or_end(struct scheduler *self, const struct campaign_run *run) {
     struct job *job = job_new(self->campaign, run);
@@ -242,7 +242,7 @@ static void add_jobs(struct scheduler *self) {
 
 /* ---- progress ---- */
 
-/* Returns how many runs this shard has, unless the campaign is endless. */
+/* Returns the number of runs in this shard.  Only valid for a bounded campaign. */
 static uint64_t count_planned(const struct scheduler *self) {
     const struct campaign *campaign = self->campaign;
     const struct shard_number shard = self->limits.shard;
@@ -265,7 +265,7 @@ static void describe_progress(const struct scheduler *self, struct text *out) {
         text_addf(out, ", %s failed", short_count(campaign->failed).data);
 }
 
-/* Returns how long the rest will take at the pace so far, or TIME_NEVER. */
+/* Extrapolates the remaining time from the average so far.  Returns TIME_NEVER if unknown. */
 static int64_t estimate_left_us(const struct scheduler *self) {
     const struct campaign *campaign = self->campaign;
     if (campaign->count == CAMPAIGN_UNBOUNDED || campaign->executed == 0)
@@ -292,13 +292,13 @@ static void show_progress(const struct scheduler *self) {
         return;
     }
 
-    /* Long runs in parallel end in bursts, so their pace gives no estimate. */
+    /* Long parallel runs finish in bursts, so their average gives no useful estimate. */
     struct text jobs = text_local(WAITING_TASKS_BYTES);
     self->executor->describe_jobs(self->executor_state, &jobs);
     waiting_set_headline(line.data, left_us, jobs.data);
 }
 
-/* ---- taking results ---- */
+/* ---- delivering results ---- */
 
 static void await_job(struct scheduler *self) {
     struct job *job = self->jobs;
@@ -331,7 +331,7 @@ static void cancel_unneeded(struct scheduler *self) {
     }
 }
 
-/* Many runs may have the same error, and it is said once. */
+/* Prints a job's output.  An error that equals the previous one is not printed again. */
 static void print_output(struct scheduler *self, const struct job *job) {
     const struct run_result *result = &job->run.result;
 
@@ -345,7 +345,7 @@ static void print_output(struct scheduler *self, const struct job *job) {
     }
 }
 
-/* To drop a run that has missed a limit would let the others pass without it. */
+/* A run that missed a limit is not dropped, because the campaign could then pass without it. */
 static void mark_inconclusive(struct run_result *result) {
     result->cause = result->verdict.cause = CAUSE_BUSY_MACHINE;
     result->verdict.exit = EXIT_INCONCLUSIVE;
@@ -373,7 +373,7 @@ static void deliver_result(struct scheduler *self, struct job *job) {
     cancel_unneeded(self);
 }
 
-/* Removes a job whose turn has come from the list, and returns it; or NULL. */
+/* Unlinks and returns the next job that is ready for delivery, or NULL. */
 static struct job *pop_ended(struct scheduler *self) {
     struct job **link = &self->jobs;
     while (self->campaign->accepts_any_order && *link != NULL && !(*link)->has_ended)

@@ -1,4 +1,4 @@
-/* Tells one entry, on a terminal or in a report. */
+/* Renders a results entry as document blocks. */
 #include "campaign/entry_blocks.h"
 
 #include "campaign/results.h"
@@ -18,7 +18,7 @@ static void add_lines(struct document *document, const char *lines) {
         document_add_text(document, BLOCK_LINES, TONE_PLAIN, lines);
 }
 
-/* Adds a block with the numbers of the entry's store, if there is one. */
+/* Adds a block with the metrics of the entry's store, if it has one. */
 static void add_store(struct document *document, enum block_kind kind, const struct entry *entry) {
     if (!entry->is_measured || !entry->has_store)
         return;
@@ -61,7 +61,7 @@ void entry_blocks_add_setup(struct document *document, const struct results *res
         document_add(document, BLOCK_ITEM, "%s", line.data);
 }
 
-/* ---- with a record ---- */
+/* ---- reports ---- */
 
 static void add_verdict(struct document *document, const struct entry *entry) {
     if (entry->is_skipped)

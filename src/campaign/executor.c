@@ -1,4 +1,4 @@
-/* What every executor does with a job. */
+/* Job execution, shared by all executors. */
 #include "campaign/executor.h"
 
 #include "campaign/campaign.h"

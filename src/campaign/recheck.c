@@ -1,4 +1,5 @@
-/* An event is judged only after the violations that follow it have been read. */
+/* Rechecks a trace.  Each event is checked only after the recorded violations that follow it have
+ * been read. */
 #include "campaign/recheck.h"
 
 #include <inttypes.h>
@@ -26,7 +27,7 @@ static void expect_violation(struct monitor *monitor, const struct event *violat
         monitor->expected_violations |= UINT32_C(1) << violation->property;
 }
 
-/* A livelock shows only on the graph of all states, so the model checker is believed. */
+/* Accepts a recorded livelock as is, because only the model checker's state graph can show one. */
 static void adopt_livelock(struct monitor *monitor, const struct event *event) {
     if (event->kind != EVENT_VIOLATION || monitor->header.engine != ENGINE_CHECK)
         return;
@@ -38,8 +39,8 @@ static void adopt_livelock(struct monitor *monitor, const struct event *event) {
         monitor_add_violation(monitor, &livelock);
 }
 
-/* Judges *next, and replaces it by the event after its violations.  Returns as trace_source_next().
- */
+/* Checks *next, then replaces it with the next event that is not a violation.  Returns the status
+ * of trace_source_next(). */
 static enum engine_status check_next(struct recheck *self, struct event *next, enum err *err,
                                      struct err_info *info) {
     const struct event event = *next;
@@ -60,7 +61,7 @@ static enum engine_status check_next(struct recheck *self, struct event *next, e
     if (event.kind != EVENT_VIOLATION)
         monitor_event(self->monitor, &event);
 
-    /* No event is the cause of a deadline that has passed. */
+    /* A missed deadline has no causing event. */
     self->line = last_line;
     (void)monitor_check_deadlines(self->monitor, last.t_us);
     adopt_livelock(self->monitor, &last);

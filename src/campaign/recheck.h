@@ -1,5 +1,5 @@
-/* Feeds a trace to a monitor, which finds its violations anew.  Those that the trace itself has
- * only tell which of them the scenario expected. */
+/* Feeds a recorded trace to a monitor, which detects the violations again.  The violations recorded
+ * in the trace serve only to identify those that the scenario expected. */
 #pragma once
 
 #include <stdint.h>
@@ -11,10 +11,10 @@
 struct recheck {
     struct trace_source *source;
     struct monitor *monitor;
-    uint64_t line;   /* of the event that is being judged */
-    uint64_t events; /* so far, with the recorded violations */
+    uint64_t line;   /* trace line of the event being checked */
+    uint64_t events; /* events read, including recorded violations */
 };
 
-/* Reads the trace to its end.  Errors as trace_source_next(), and ERR_TRACE if its last line shows
- * that others were lost or added. */
+/* Checks the trace to its end.  Errors: as trace_source_next(), and ERR_TRACE if the counts in the
+ * last line show that lines were lost or added. */
 enum err recheck_all(struct recheck *self, struct err_info *info);

@@ -1,4 +1,4 @@
-/* Decides what is kept of which run, and writes the results in the format that was asked for. */
+/* Decides which runs to save, and writes the results in the requested format. */
 #include "campaign/reporter.h"
 
 #include <limits.h>
@@ -74,7 +74,7 @@ void reporter_print_header(struct reporter *self) {
     print_document(self, &document);
 }
 
-/* ---- each entry ---- */
+/* ---- entries ---- */
 
 static void print_entry(struct reporter *self, const struct entry *entry) {
     const struct results *results = &self->results;
@@ -86,7 +86,7 @@ static void print_entry(struct reporter *self, const struct entry *entry) {
     print_document(self, &document);
 }
 
-/* Serves --trace and --report with the run that now stands for its group. */
+/* Supplies --trace and --report with the worst run of a group so far. */
 static enum err export_run(const struct reporter_request *request, struct entry *entry,
                            struct campaign_run *run, struct err_info *info) {
     const enum err err =
@@ -99,7 +99,7 @@ static enum err export_run(const struct reporter_request *request, struct entry 
     return save_trace(run, request->report.overwrite, path.data, info);
 }
 
-/* What an error, a signal or a closed stdout has ended cannot be played again. */
+/* A run that was ended by an error, a signal or a closed stdout cannot be reproduced. */
 static bool can_have_trace(const struct run_result *result) {
     if (result->has_scratch_trace || ferror(stdout))
         return result->has_scratch_trace;
@@ -134,7 +134,7 @@ void reporter_add(struct reporter *self, struct entry *entry, struct campaign_ru
         save_requested(self, entry, run);
 }
 
-/* ---- the end ---- */
+/* ---- final output ---- */
 
 static void print_results(struct reporter *self) {
     const struct results *results = &self->results;

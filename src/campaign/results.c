@@ -1,4 +1,4 @@
-/* Collects results, and draws the conclusion.  Entries and strings are freed all at once. */
+/* Collects results and computes the overall verdict.  Entries and strings are freed together. */
 #include "campaign/results.h"
 
 #include <stddef.h>
@@ -212,7 +212,7 @@ void results_merge(struct results *self, struct results *shard) {
     results_free(shard);
 }
 
-/* ---- the conclusion ---- */
+/* ---- overall verdict ---- */
 
 bool results_is_worst_so_far(const struct results *self, const struct entry *entry) {
     size_t i = self->count - 1;
@@ -287,7 +287,7 @@ void results_conclude(struct results *self, int signal) {
     if (signal != 0)
         self->ending = ENDING_INTERRUPTED;
 
-    /* The signal that another process has got only leaves a gap. */
+    /* A shard that was ended by a signal only makes the results incomplete. */
     self->exit = results_worst_exit(self);
     if (self->exit > EXIT_SIGNAL_BASE)
         self->exit = EXIT_INCONCLUSIVE;

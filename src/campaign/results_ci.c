@@ -1,4 +1,4 @@
-/* JUnit's XML, and TAP version 13. */
+/* Writes results as JUnit XML and as TAP version 13. */
 #include "campaign/results_ci.h"
 
 #include <inttypes.h>
@@ -83,7 +83,7 @@ static void begin_suite(FILE *out, const struct results *results) {
     end_with_time(out, time_us);
 }
 
-/* Says why a case has not passed. */
+/* Writes the failure, error or skipped element of a test case that did not pass. */
 static void put_problem(FILE *out, enum junit_result result, const char *reason,
                         const char *incident, const char *log_excerpts, const char *repeat) {
     if (result == JUNIT_PASSED)
@@ -151,7 +151,7 @@ void results_write_junit(const struct results *results, FILE *out) {
 
 /* ---- TAP ---- */
 
-/* A string of JSON is one of YAML, too. */
+/* Writes a key with a JSON string, which is also valid YAML. */
 static void put_yaml(FILE *out, const char *key, const char *string) {
     print(out, "  %s ", key);
     print_quoted(out, string);
@@ -185,7 +185,8 @@ static void put_failure(FILE *out, const struct entry *entry) {
         put_yaml(out, "repeat:", entry->repeat_command);
 }
 
-/* These cannot be a list in the YAML: prove takes an item such as "a.ring:2: failed" for a map. */
+/* Writes lines as TAP comments.  A YAML list would not work: prove parses an item such as
+ * "a.ring:2: failed" as a map. */
 static void put_comments(FILE *out, const char *indent, const char *lines) {
     struct text line = text_local(LINE_BYTES);
     while (results_next_line(&lines, &line))

@@ -1,5 +1,6 @@
-/* Concluded results as test cases, for a CI system.  Each entry is a case.  If the entries alone
- * would not give the exit code, or some are missing, the conclusion is one more. */
+/* Writes concluded results as JUnit XML or TAP for CI systems, one test case per entry.  A final
+ * "conclusion" case is added if the results are incomplete or the entries alone do not account for
+ * the exit code. */
 #pragma once
 
 #include <stdio.h>

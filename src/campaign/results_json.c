@@ -1,4 +1,4 @@
-/* The same tables of fields serve for writing and for reading. */
+/* Serializes results as JSON.  The same field tables drive writing and reading. */
 #include "campaign/results_json.h"
 
 #include <inttypes.h>
@@ -22,7 +22,7 @@
 #include "runtime/io/version.h"
 #include "runtime/io/writer.h"
 
-#define NUMBER_MAX (INT64_C(1) << 53) /* what every reader of JSON keeps exactly */
+#define NUMBER_MAX (INT64_C(1) << 53) /* the largest integer that all JSON parsers read exactly */
 
 enum { STRING_BYTES = 32768, EXIT_MAX = 255 };
 
@@ -31,10 +31,10 @@ enum { STRING_BYTES = 32768, EXIT_MAX = 255 };
 enum saved_type {
     SAVED_FLAG,     /* bool */
     SAVED_EXIT,     /* int */
-    SAVED_ENUM,     /* as one of `words` */
-    SAVED_COUNT,    /* 64 bits, and not negative */
-    SAVED_MEASURED, /* likewise, or SUMMARY_UNMEASURED as null */
-    SAVED_SEED,     /* uint64_t, as a string, since it may be beyond NUMBER_MAX */
+    SAVED_ENUM,     /* written as one of `names` */
+    SAVED_COUNT,    /* non-negative 64-bit integer */
+    SAVED_MEASURED, /* like SAVED_COUNT; SUMMARY_UNMEASURED is null */
+    SAVED_SEED,     /* uint64_t, written as a string because it may exceed NUMBER_MAX */
     SAVED_NODES,    /* struct node_set, as letters */
     SAVED_STRING,
     SAVED_LINES, /* a string, as a list of its lines */
@@ -44,8 +44,8 @@ struct saved_field {
     const char *key; /* NULL ends a table */
     enum saved_type type;
     size_t offset;
-    bool is_optional;         /* it is left out if it is false, 0 or empty */
-    const char *const *names; /* ends with NULL */
+    bool is_optional;         /* omitted if false, 0 or empty */
+    const char *const *names; /* NULL-terminated */
 };
 
 #define X(symbol, name) name,
@@ -95,7 +95,7 @@ static const struct saved_field entry_fields[] = {
     { 0 },
 };
 
-/* What write_summary() writes. */
+/* The fields written by write_summary(). */
 static const struct saved_field summary_fields[] = {
     { "failover_us", SAVED_MEASURED, ALWAYS(summary, failover_us) },
     { "downtime_us", SAVED_MEASURED, ALWAYS(summary, downtime_us) },
@@ -114,7 +114,7 @@ static const struct saved_field summary_fields[] = {
     { 0 },
 };
 
-/* What else it takes to tell a summary again, and an entry. */
+/* Additional fields needed to display a loaded summary or entry. */
 static const struct saved_field display_summary_fields[] = {
     { "leadership", SAVED_ENUM, ALWAYS(summary, leadership), .names = leaderships },
     { "failover_due_us", SAVED_COUNT, IF_SET(summary, failover_due_us) },
@@ -212,7 +212,7 @@ static void write_fields(struct writer *out, const struct saved_field *field, co
     }
 }
 
-/* Writes values or members that are JSON already, however long they are. */
+/* Writes preformatted JSON values or members of any length. */
 static void write_verbatim(struct writer *out, const char *json) {
     if (json[0] == '\0')
         return;
@@ -221,7 +221,7 @@ static void write_verbatim(struct writer *out, const char *json) {
     print_lines(out->out, json);
 }
 
-/* What else its source has measured follows in further members. */
+/* Writes the "summary" object, followed by any extra members from summary->source. */
 static void write_summary(struct writer *out, const struct summary *summary) {
     writer_begin(out, "summary", '{');
     for (enum summary_metric number = 0; number < SUMMARY_METRIC_COUNT; number++)
@@ -354,7 +354,7 @@ void results_json_add_members(struct results *results, struct entry *entry,
 
 struct results_reader {
     struct results *results;
-    const char *invalid_key; /* the first, or NULL */
+    const char *invalid_key; /* the first invalid key, or NULL */
 };
 
 static void require_key(struct results_reader *self, const char *key, bool is_valid) {
@@ -362,7 +362,7 @@ static void require_key(struct results_reader *self, const char *key, bool is_va
         self->invalid_key = key;
 }
 
-/* What is missing reads as null. */
+/* Returns the value of `key`, or "null" if it is missing. */
 static const char *member_of(const char *object, const char *key) {
     const char *value = json_type_of(object) == JSON_OBJECT ? json_find(object, key) : NULL;
 
@@ -373,7 +373,7 @@ static bool string_equals(const char *value, const char *expected) {
     return json_type_of(value) == JSON_STRING && json_string_equals(value, expected);
 }
 
-/* The words may be anybody's, so their control characters are made visible. */
+/* Reads an untrusted string, making its control characters visible. */
 static bool read_string(const char *value, struct text *out) {
     if (json_type_of(value) != JSON_STRING)
         return false;
@@ -461,7 +461,8 @@ static void read_fields(struct results_reader *self, const char *object,
     }
 }
 
-/* Control characters are escaped when it is written again, which is right only within strings. */
+/* Copies a JSON object.  Tabs and CRs become spaces, because they would be escaped on output, which
+ * is valid only inside strings. */
 static const char *copy_object(struct results *results, const char *object) {
     char *json = strndup(object, json_length(object));
     if (json == NULL) {

@@ -1,5 +1,5 @@
-/* A session and a recording both feed a monitor.  All that follows the monitor is the same for
- * both, so a trace gets the verdict of its run. */
+/* Drives a session or a recording to its end and computes the result.  Both feed the same monitor,
+ * so a trace gets the same verdict as its run. */
 #include "campaign/run.h"
 
 #include <stdio.h>
@@ -32,10 +32,10 @@
 #include "runtime/session/trace_file.h"
 #include "runtime/threads/sys.h"
 
-enum { SIMULATED_STEPS_PER_POLL = 64 }; /* of run_must_stop() */
+enum { SIMULATED_STEPS_PER_POLL = 64 }; /* steps between calls of run_must_stop() */
 
 struct run {
-    struct event_sink sink; /* first, so that on_event() finds the rest */
+    struct event_sink sink; /* must be first: on_event() casts it to the run */
     struct event_sink after;
     const struct run_spec *spec;
     struct run_observer observer;
@@ -44,9 +44,9 @@ struct run {
     struct recheck recheck;
     struct incident_collector incident_builder;
     struct trace_file scratch;
-    bool has_plain_failure; /* neither an extra demand nor an unplayable line */
+    bool has_plain_failure; /* other than an extra requirement or an unexecutable line */
     bool is_interrupted;
-    struct session session; /* last, because it is large and run_execute() does not clear it */
+    struct session session; /* must be last: it is large, and run_execute() does not zero it */
 };
 
 /* ---- failures ---- */
@@ -213,7 +213,7 @@ void run_result_from_monitor(const struct monitor *monitor, int64_t now_us,
     fill_details(monitor, now_us, &out->details);
 }
 
-/* A cluster starts from time 0 on, and a program that is a node before that. */
+/* A real cluster starts up from time 0; node programs start before time 0. */
 static bool was_too_busy_to_start(const struct run *self) {
     const struct missed_limit miss = {
         .from_us = self->spec->header.subject->has_startup ? 0 : -RESPONSE_INIT_TIMEOUT_NS / 1000,
@@ -249,7 +249,7 @@ static void conclude(struct run *self, enum err err, const struct err_info *info
         self->observer.end(self->observer.context, self, result);
 }
 
-/* ---- playing ---- */
+/* ---- execution ---- */
 
 static bool requires_liveness(uint64_t required) {
     for (enum property property = 0; property < properties_in_use(); property++) {
@@ -260,7 +260,8 @@ static bool requires_liveness(uint64_t required) {
     return (required >> PROPERTY_COUNT & 1) != 0;
 }
 
-/* The nodes start first, so that an earlier trace survives if they cannot. */
+/* Starts the nodes before opening the trace, so that a failed start does not overwrite an old
+ * trace. */
 static enum err open_session(struct session *session, const struct run_spec *spec) {
     const struct session_options options = { .header = &spec->header,
                                              .scenario = spec->scenario,
@@ -370,7 +371,7 @@ static void recheck_recording(struct run *self) {
     const enum err err = recheck_all(&self->recheck, &info);
     self->session.now_us = time_max(spec->recording->t_us, spec->recording->verdict.end_us);
 
-    /* A signal or an error that has ended the run is in no event. */
+    /* No event records a signal or an error that ended the run; only the exit code does. */
     self->is_interrupted = err == ERR_NONE && spec->recording->verdict.exit > EXIT_INCONCLUSIVE;
     conclude(self, err, &info);
 }
@@ -401,7 +402,7 @@ void run_execute(const struct run_spec *spec, const struct run_observer *observe
     free(self);
 }
 
-/* ---- for an observer ---- */
+/* ---- functions for observers ---- */
 
 const struct session *run_session(const struct run *self) {
     return &self->session;

@@ -1,4 +1,4 @@
-/* The words of a run's entry, and its facts for JSON. */
+/* Formats the text and the JSON members of a run's entry. */
 #include "campaign/run_entry.h"
 
 #include <inttypes.h>
@@ -33,7 +33,7 @@ static int stored_failure_count(const struct run_result *result) {
     return result->failure_count < RUN_FAILURES_MAX ? result->failure_count : RUN_FAILURES_MAX;
 }
 
-/* Has an error or a signal left the run without a verdict? */
+/* Returns true if an error or a signal left the run without a verdict. */
 static bool is_aborted(const struct run_result *result) {
     return result->cause == CAUSE_ERROR || result->cause == CAUSE_INTERRUPTED ||
            (result->cause == CAUSE_BUSY_MACHINE && result->err != ERR_NONE);
@@ -53,7 +53,7 @@ static struct finished_run ended_run_of(const struct campaign_run *run) {
     };
 }
 
-/* Ends the last line, unless that is empty. */
+/* Terminates the last line, unless it is empty. */
 static void end_line(struct text *out) {
     if (out->length > 0 && out->data[out->length - 1] != '\n')
         text_add_char(out, '\n');
@@ -101,18 +101,18 @@ int64_t run_failure_shown_us(const struct run_result *result) {
     return (result->failure[0].event.t_us / US_PER_MS + 1) * US_PER_MS;
 }
 
-/* The reason or a remark tells of lost writes, so these failures are only details. */
+/* Lost writes are already reported in the reason or a note, so these failures go in the details. */
 static bool is_data_loss(const struct run_failure *failure) {
     return failure->cause == CAUSE_VIOLATION &&
            (property_info(failure->event.property)->traits & GUARDS_DATA) != 0;
 }
 
-/* Further lines, such as those that a node has printed, are only for stderr. */
+/* Appends the first line of the error.  The rest, such as node output, goes only to stderr. */
 static void describe_error(const struct run_result *result, struct text *out) {
     text_add_n(out, result->info.text, strcspn(result->info.text, "\n"));
 }
 
-/* Says what the scenario asks beyond a correct election. */
+/* Appends the scenario's requirements beyond a correct election. */
 static void describe_requirements(const struct campaign_run *run, struct text *out) {
     const struct scenario *scenario = run->spec.scenario;
     if (scenario == NULL || run->result.verdict.exit != EXIT_VIOLATED)
@@ -151,7 +151,7 @@ static void describe_incident(const struct campaign_run *run, struct text *out) 
     }
 }
 
-/* ---- the reason, remarks and details ---- */
+/* ---- reason, notes and details ---- */
 
 static void describe_reason(const struct campaign_run *run, struct text *out) {
     const struct run_result *result = &run->result;
@@ -186,7 +186,7 @@ static void describe_unchecked(const struct unchecked *unchecked, struct text *o
     }
 }
 
-/* Adds what the subject has to say.  `details` may be NULL. */
+/* Appends the subject's own notes and details.  `details` may be NULL. */
 static void add_subject_notes(const struct campaign_run *run, struct text *notes,
                               struct text *details) {
     const struct subject_report *report = subject_report_of(run->spec.header.subject);
@@ -281,7 +281,7 @@ static void describe_details(const struct campaign_run *run, struct text *out) {
     }
 }
 
-/* ---- facts ---- */
+/* ---- JSON members ---- */
 
 static void write_setup(const struct run_spec *spec, struct writer *out) {
     const struct trace_header *header = &spec->header;
@@ -355,7 +355,7 @@ static void write_extra_json(const void *context, struct writer *out) {
     write_setup(&run->spec, out);
     write_counts(&result->verdict.counts, out);
 
-    /* Unlike the summary, these count every claim to lead, and the first election. */
+    /* Unlike the summary, these metrics include every leadership claim and the first election. */
     if (!report->omits_role_outages) {
         writer_put(out, "outage_us", result->availability.longest_leaderless.length_us);
         writer_put(out, "outage_from_us", result->availability.longest_leaderless.from_us);
@@ -388,7 +388,7 @@ static void add_descriptions(struct results *results, const struct campaign_run 
                              struct entry *entry) {
     results_add_lines(results, &entry->notes, format_text(results, run, describe_notes));
 
-    /* What is a remark already is no detail. */
+    /* Omit details that duplicate a note. */
     const char *both = entry->notes;
     results_add_lines(results, &both, format_text(results, run, describe_details));
     if (!results->is_out_of_memory)

@@ -1,4 +1,5 @@
-/* Scratch files are copied, since they may lie on another file system. */
+/* Saves runs to a folder.  Scratch files are copied, not renamed, because they may be on another
+ * file system. */
 #include "campaign/save.h"
 
 #include <ctype.h>
@@ -35,7 +36,7 @@ enum { FILE_STEM_BYTES = NAME_MAX - sizeof ".jsonl" };
 
 /* ---- files ---- */
 
-/* Writes FOLDER/NAME and the ending into `out`, and returns that. */
+/* Writes FOLDER/NAME and the suffix to `out`, and returns `out`. */
 static const char *join_path(char out[PATH_MAX], const char *folder, const char *name,
                              const char *suffix) {
     struct text path = text_init(out, PATH_MAX);
@@ -48,7 +49,7 @@ static const char *join_path(char out[PATH_MAX], const char *folder, const char 
     return out;
 }
 
-/* A stranger may have chosen the name.  "lossy, seed 4" becomes lossy-seed-4. */
+/* Appends an untrusted name as a safe file name: "lossy, seed 4" becomes lossy-seed-4. */
 static void add_file_name(const char *name, struct text *out) {
     for (; *name != '\0'; name++) {
         const unsigned char c = (unsigned char)*name;
@@ -62,7 +63,7 @@ static void add_file_name(const char *name, struct text *out) {
         text_add(out, "run");
 }
 
-/* ---- the parts of a run ---- */
+/* ---- trace, logs and scenario ---- */
 
 enum err save_trace(struct campaign_run *run, struct overwrite_policy overwrite, const char *path,
                     struct err_info *info) {
@@ -102,7 +103,7 @@ static enum err make_log_folder(struct trace_header header, const char *path,
     return is_made ? ERR_NONE : output_error(path, ERR_WRITE, strerror(errno), info);
 }
 
-/* The nodes can write into their folder, so only its regular files are taken. */
+/* Copies only regular files, because the nodes can write to their log folder. */
 static enum err copy_logs(const struct campaign_run *run, const char *to, struct err_info *info) {
     DIR *folder = opendir(run->scratch.logs);
     if (folder == NULL)
@@ -191,7 +192,7 @@ static void note_saved(const struct save_folder *self, struct results *results,
     results->show_command = results_copy(results, command.data);
 }
 
-/* Has another run of these results been kept under this name? "a b" and "a-b" get the same. */
+/* Returns true if another entry was saved under this file name, as with "a b" and "a-b". */
 static bool is_name_taken(const struct save_folder *self, const struct results *results,
                           const struct entry *entry, const char *name) {
     char path[PATH_MAX];

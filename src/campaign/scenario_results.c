@@ -1,5 +1,5 @@
-/* A scenario that is played once is told as it ends.  Of a series, only the first run that fails
- * is, and a table follows. */
+/* Formats the results of `run`.  A single run is printed when it ends.  For a series, only the
+ * first failing run is printed, followed by a table. */
 #include "campaign/scenario_results.h"
 
 #include <inttypes.h>
@@ -20,7 +20,6 @@ static bool is_series(const struct results *results) {
     return results->total[SCENARIO_RUNS_PER_GROUP] > 0;
 }
 
-/* Has each row of the table only one run, so that there is nothing to count? */
 static bool has_one_run_per_row(const struct results *results) {
     return results->total[SCENARIO_CONFIGURATIONS] > 0 &&
            results->total[SCENARIO_RUNS_PER_GROUP] == 1;
@@ -30,7 +29,7 @@ static const char *heading_of(const struct results *results) {
     return results->total[SCENARIO_CONFIGURATIONS] > 0 ? "configuration" : "scenario";
 }
 
-/* Does one entry say all that there is to say? */
+/* Returns true if the results consist of exactly one run. */
 static bool is_single(const struct results *results) {
     return results->count == 1 && results->remaining == 0 && results->missing_shards[0] == '\0' &&
            !is_series(results);
@@ -38,7 +37,7 @@ static bool is_single(const struct results *results) {
 
 /* ---- counts ---- */
 
-/* Adds " (seeds 4, 9, 17)" for the runs that have failed, unless all runs have one seed. */
+/* Appends the seeds of the failed runs, unless all runs share one seed. */
 static void list_failed_seeds(const struct entry_group *group, struct text *out) {
     struct text seeds = text_local(RUN_LINE_BYTES);
     uint64_t count = 0, last = 0;
@@ -58,7 +57,7 @@ static void list_failed_seeds(const struct entry_group *group, struct text *out)
                   count > SEEDS_LISTED_MAX ? ", ..." : "");
 }
 
-/* Writes "17 passed, 3 failed", and what became of any others. */
+/* Appends "17 passed, 3 failed", and the counts of any other outcomes. */
 static void describe_counts(struct entry *const entry[], size_t count, struct text *out) {
     uint64_t passed = 0, failed = 0, inconclusive = 0;
     for (size_t i = 0; i < count; i++) {
@@ -94,7 +93,7 @@ static void describe_entry(const struct results *results, const struct entry *en
         entry_blocks_add(out, entry, audience);
 }
 
-/* A series that may lack runs has not passed. */
+/* A series that may be missing runs does not pass. */
 static void add_series_verdict(const struct results *results, const struct entry_group *group,
                                struct document *out) {
     const struct entry *shown = group->worst;
@@ -132,7 +131,8 @@ static void add_busy_line(const struct results *results, struct document *out) {
     }
 }
 
-/* The last verdict must be that of the whole command.  That of its only run or series will do. */
+/* The last verdict printed must be that of the whole command.  Returns false if the verdict of the
+ * only run or series already is. */
 static bool needs_total(const struct results *results) {
     if (is_single(results))
         return results->exit != results->entry[0]->exit;
@@ -150,7 +150,7 @@ static void add_ending(const struct results *results, enum audience audience,
     else
         add_busy_line(results, out);
 
-    /* A narration has begun with the subject. */
+    /* A narrated run has already named the subject. */
     const bool was_narrated =
         audience != FOR_QUIET && !is_series(results) && results->command_line != NULL;
     if (results->total[SCENARIO_REAL_RUNS] > 0 && !was_narrated)

@@ -1,4 +1,4 @@
-/* Keeps one result for each shard, until all files are read. */
+/* Collects one result per shard, and merges them once all files are read. */
 #include "campaign/shards.h"
 
 #include <ctype.h>
@@ -104,8 +104,8 @@ static enum err read_shard(struct shards *self, const char *object, struct err_i
     return err;
 }
 
-/* Returns the results with which a line ends, or NULL.  A tag may stand before them, or results
- * that were cut off. */
+/* Returns the results object at the end of a line, or NULL.  A log prefix or truncated results may
+ * precede it. */
 static const char *find_results(const char *line, const char *end) {
     const char *last = NULL;
     for (const char *at = line;
@@ -168,7 +168,7 @@ enum err shards_read(struct shards *self, struct lines *file, struct err_info *i
     return err == ERR_USAGE ? lines_error(file, 1, info->text, info) : err;
 }
 
-/* ---- adding up ---- */
+/* ---- merging ---- */
 
 static void list_missing(const struct saved_shard *shard, struct text *out) {
     const uint64_t count = shard->results.shard.count;

@@ -1,4 +1,5 @@
-/* Each column is sorted by itself, so two cells of a row may be of different runs. */
+/* Renders the table of metrics.  Each column is sorted independently, so the cells of a row may
+ * come from different runs. */
 #include "campaign/table.h"
 
 #include <stdlib.h>
@@ -82,16 +83,16 @@ struct ranked_entry {
 
 struct table_builder {
     const struct table_style *style;
-    struct ranked_entry *ranked; /* room for all entries */
-    bool is_store_table;         /* the table at hand has the numbers of the entries' store */
-    unsigned columns;            /* a bit for each that is shown */
+    struct ranked_entry *ranked; /* has capacity for all entries */
+    bool is_store_table;         /* the current table shows entry.store */
+    unsigned columns;            /* one bit per visible column */
 
-    /* What has to be explained. */
+    /* Markers that the legend must explain. */
     bool has_dash, has_none, has_pending_failover, has_ongoing, has_busy, has_medians, has_gaps,
         has_fault_duration;
 };
 
-/* These two tell where the values of the columns up to APP_COLUMN are. */
+/* Return the summary and the metric that a column up to APP_COLUMN shows. */
 static struct summary summary_in(const struct table_builder *self, const struct entry *entry,
                                  int column) {
     const struct summary *summary = self->is_store_table ? &entry->store : &entry->summary;
@@ -144,7 +145,7 @@ static size_t sort_column(struct table_builder *self, const struct entry_group *
     return count;
 }
 
-/* Returns the cell of the run with this index among `count` that are sorted. */
+/* Formats the cell for self->ranked[index], of `count` sorted runs. */
 static struct short_text make_cell(struct table_builder *self, int column, size_t index,
                                    size_t count) {
     if (column == EXTRA_COLUMN)
@@ -156,7 +157,7 @@ static struct short_text make_cell(struct table_builder *self, int column, size_
     struct summary summary = summary_in(self, self->ranked[index].entry, column);
     const int64_t value = summary_value(&summary, metric);
 
-    /* A run that was slowed down moves the median, wherever it is ranked. */
+    /* A run slowed by a busy machine shifts the median, whatever its rank. */
     for (size_t i = 0; i < count && metric < SUMMARY_TIME_METRIC_COUNT && value > 0; i++) {
         summary.is_busy[metric] |= summary_in(self, self->ranked[i].entry, column).is_busy[metric];
         self->has_busy |= summary.is_busy[metric];
@@ -209,7 +210,7 @@ struct table_line {
     struct short_text cell[TABLE_COLUMNS];
 };
 
-/* Adds a line whose layout the document's format chooses. */
+/* Adds a row whose layout is left to the output format. */
 static void add_cells(const struct table_builder *self, const struct table_line *line,
                       struct document *document) {
     struct text text = text_local(ROW_BYTES);
@@ -224,7 +225,7 @@ static void add_cells(const struct table_builder *self, const struct table_line 
     document_add_text(document, line->kind, line->tone, text.data);
 }
 
-/* Adds a line with fixed widths.  A cell that is too wide takes from the gaps. */
+/* Adds a row with fixed column widths.  An oversized cell extends into the gaps. */
 static void add_aligned(const struct table_builder *self, const struct table_line *line,
                         struct document *document) {
     struct text text = text_local(ROW_BYTES);
@@ -266,7 +267,7 @@ static void add_header(const struct table_builder *self, struct document *docume
     add_line(self, &head, document);
 }
 
-/* Without a document, this only notes what the legend has to explain. */
+/* Adds the rows of a group.  If `document` is NULL, only records the markers for the legend. */
 static void add_rows(struct table_builder *self, const struct entry_group *group,
                      struct document *document) {
     if (self->style->omits_interrupted && table_is_interrupted(group))
@@ -365,7 +366,8 @@ static void add_store_table(struct table_builder *self, const struct results *re
     }
 }
 
-/* Returns false if there is no entry, or no memory.  Otherwise the caller frees self->ranked. */
+/* Returns false if there are no entries or on allocation failure.  Otherwise the caller frees
+ * self->ranked. */
 static bool begin_table(struct table_builder *self, const struct results *results,
                         const struct table_style *style, struct document *document) {
     if (results->count == 0)
@@ -377,7 +379,7 @@ static bool begin_table(struct table_builder *self, const struct results *result
     return self->ranked != NULL;
 }
 
-/* Adds the rows with fewer than `runs` entries, and all that follows the rows. */
+/* Adds the rows with fewer than `runs` entries, then the store table and the legend. */
 static void finish_table(struct table_builder *self, const struct results *results, size_t runs,
                          struct document *document) {
     for (struct entry_group group = { 0 }; table_next_group(results, &group);)

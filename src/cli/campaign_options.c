@@ -1,4 +1,4 @@
-/* Turns the shared options into typed requests. */
+/* Converts the shared options to campaign requests. */
 #include "cli/campaign_options.h"
 
 #include <stdio.h>
@@ -14,7 +14,7 @@
 #include "core/base/text.h"
 #include "report/files.h"
 
-/* A run of hours must not fill TMPDIR with a trace that nobody has asked for. */
+/* Limits the temporary trace, so that a long run cannot fill TMPDIR. */
 enum { SCRATCH_BYTES_MAX = 256 << 20 };
 
 static struct shard_number shard_of(const struct options *options) {
@@ -43,7 +43,7 @@ static enum audience audience_of(const struct options *options) {
     return options_has(options, "quiet") ? FOR_QUIET : FOR_TERMINAL;
 }
 
-/* Is this option a --report whose file no earlier one has named? */
+/* Returns true if option `index` is a --report with a file name not seen before. */
 static bool is_new_report(const struct options *options, int index) {
     const struct parsed_option *option = &options->given[index];
     if (!text_equal(option->name, "report"))

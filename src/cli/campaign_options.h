@@ -1,5 +1,5 @@
-/* The options that all commands with results share, as requests to src/campaign.  What is returned
- * borrows from the command line. */
+/* Options shared by the commands that produce results, and their conversion to the requests of
+ * src/campaign.  The returned structs point into the command line. */
 #pragma once
 
 #include "campaign/campaign.h"
@@ -21,11 +21,12 @@
     { "keep", "DIR", .help = "keep every run in this folder, not only failures" }
 /* clang-format on */
 
-/* From --shard, --repeat, --jobs and --quiet. */
+/* Returns the limits set by --shard, --repeat, --jobs and --quiet. */
 struct campaign_limits options_limits(const struct options *options);
 
-/* From --format, --quiet, --verbose, --shard, --report, --keep, --trace and --force. */
+/* Returns the output settings from --format, --quiet, --verbose, --shard, --report, --keep, --trace
+ * and --force. */
 struct reporter_request options_reporter(const struct options *options);
 
-/* From --require, --speed and --force.  It has no header yet. */
+/* Returns a run spec from --require, --speed and --force.  The caller fills in the header. */
 struct run_spec options_run_spec(const struct options *options);

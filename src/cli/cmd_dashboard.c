@@ -1,4 +1,4 @@
-/* The dashboard, which a line without a command opens, and `course`. */
+/* The default command, which opens the dashboard, and the `course` command. */
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -19,7 +19,7 @@
 #include "tui/tui_options.h"
 
 static const struct option_row dashboard_options[] = {
-    /* The parser turns a line with this option into one of `run`. */
+    /* The parser treats a command line with this option as `run`. */
     { "headless", "", .help = "play without a screen, with the options of `run`" },
     SCENARIO_OPTION,
     { "at", "DUR", "begin at this cluster time, such as 1.5s", .type = TAKES_DURATION },
@@ -67,7 +67,8 @@ static int run_demo(const struct options *options) {
     return cmd_run.main(&run);
 }
 
-/* Does the command line ask for anything that `run` could not do instead? */
+/* Returns true if the command line has an operand, a scenario, or an option that `run` does not
+ * accept. */
 static bool needs_screen(const struct options *options) {
     for (int i = 0; i < options->given_count; i++) {
         if (subcommand_row(&cmd_run, options->given[i].name) == NULL)
@@ -77,8 +78,8 @@ static bool needs_screen(const struct options *options) {
     return options->operand_count > 0 || options_has(options, "scenario");
 }
 
-/* Sets asked->recorded.  A pipe can be read only once, so it is taken for a trace.  Returns false
- * without memory. */
+/* Sets request->recorded if the first source is a trace.  A pipe can be read only once, so it is
+ * assumed to be a trace.  Returns false if out of memory. */
 static bool detect_trace(struct tui_options *request) {
     const char *path = request->sources[0];
     struct stat file_info;
@@ -91,7 +92,8 @@ static bool detect_trace(struct tui_options *request) {
     return true;
 }
 
-/* If there is no terminal, and nothing on the line needs a screen, it plays a demo as text. */
+/* Opens the dashboard.  Falls back to a text demo if there is no terminal and no argument needs
+ * one. */
 static int dashboard_main(const struct options *options) {
     struct tui_options request = options_tui(options);
     if (request.source_count > 0 && !detect_trace(&request))

@@ -1,4 +1,4 @@
-/* `help`: a page or a section of the manual, the options of a command, or what mentions a word. */
+/* The `help` command: shows a manual page or section, a command's options, or search results. */
 #include <stdio.h>
 #include <string.h>
 
@@ -19,8 +19,8 @@
 
 enum { TOPIC_BYTES = 200, KEY_COLUMNS = 13 };
 
-/* Gives the name and summary of the nth topic, from 0: the pages of the manual, then the
- * commands.  Returns false after the last. */
+/* Gets the name and summary of topic `nth` (from 0): manual pages first, then commands.  Returns
+ * false past the last topic. */
 static bool get_topic(int nth, const char **word, const char **help) {
     if (nth < manual_page_count) {
         *word = manual_pages[nth].name;
@@ -28,7 +28,7 @@ static bool get_topic(int nth, const char **word, const char **help) {
         return true;
     }
 
-    /* The table of commands begins with the dashboard, which has no name, and ends with NULL. */
+    /* Skip the dashboard, the unnamed first entry.  The list ends with NULL. */
     const struct subcommand *command = command_set.list[1 + nth - manual_page_count];
     if (command == NULL)
         return false;
@@ -38,7 +38,7 @@ static bool get_topic(int nth, const char **word, const char **help) {
     return true;
 }
 
-/* Prints what a property says, if `word` is its name or its title.  Returns whether it is. */
+/* Prints the property whose name or title is `word`.  Returns false if there is none. */
 static bool print_property(struct manual *out, const char *word) {
     for (enum property i = 0; i < properties_in_use(); i++) {
         const struct property_info *info = property_info(i);
@@ -54,7 +54,7 @@ static bool print_property(struct manual *out, const char *word) {
     return false;
 }
 
-/* Lets `search` print from each page of the manual.  Returns whether it has found anything. */
+/* Calls `search` on every manual page.  Returns true if any call found something. */
 static bool search_pages(struct manual *out, const char *word,
                          bool (*search)(FILE *, const struct builtin *, const char *)) {
     bool is_found = false;
@@ -63,7 +63,7 @@ static bool search_pages(struct manual *out, const char *word,
     return is_found;
 }
 
-/* Prints the first of a word's meanings.  Returns false if nothing even mentions it. */
+/* Prints the best match for `word`.  Returns false if the manual does not mention it. */
 static bool print_topic(struct manual *out, const char *word) {
     if (manual_page_find(word) != NULL) {
         print_lines(out->out, manual_page_find(word)->bytes);
@@ -81,8 +81,6 @@ static bool print_topic(struct manual *out, const char *word) {
     return true;
 }
 
-/* Prints the help on the topic that the operands name, or the long overview if there are none.
- * Returns the exit code. */
 static int help_main(const struct options *options) {
     struct text word = text_local(TOPIC_BYTES);
     for (int i = 0; i < options->operand_count; i++) {

@@ -1,4 +1,4 @@
-/* `run`: plays scenarios without a screen, and judges them. */
+/* The `run` command: runs scenarios without the dashboard and checks them. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -24,7 +24,7 @@
 #include "core/scenario/setting.h"
 #include "core/base/reader.h"
 
-enum { ROW_NAME_BYTES = 160 }; /* which leaves room for a number, a seed and a repeat */
+enum { ROW_NAME_BYTES = 160 }; /* leaves space to append a number, a seed and a repeat */
 enum { SERIES_SEEDS_MAX = 10000 };
 
 static const struct option_row run_options[] = {
@@ -60,13 +60,13 @@ static int rows_per_scenario(const struct options *options) {
     return options->repeated_count > 0 ? options->repeated_count : 1;
 }
 
-/* It is 1 without --seeds. */
+/* Returns 1 without --seeds. */
 static uint64_t count_seeds(const struct options *options) {
     const struct number_range seeds = options_value(options, "seeds").range;
     return seeds.last - seeds.first + 1;
 }
 
-/* ---- the rows ---- */
+/* ---- scenario rows ---- */
 
 static bool is_name_taken(const struct scenario_row rows[], const struct scenario_row *row) {
     for (const struct scenario_row *other = rows; other < row; other++) {
@@ -77,7 +77,7 @@ static bool is_name_taken(const struct scenario_row rows[], const struct scenari
     return false;
 }
 
-/* The second row of one name is called NAME-2, so that it has files of its own. */
+/* Appends -2, -3, ... to a duplicate name, so that each row gets its own output files. */
 static void make_name_unique(const struct scenario_row rows[], struct scenario_row *row) {
     const size_t end = strlen(row->name);
 
@@ -85,7 +85,7 @@ static void make_name_unique(const struct scenario_row rows[], struct scenario_r
         text_format(row->name + end, sizeof row->name - end, "-%d", number);
 }
 
-/* The functions from here on print errors and warnings, and return the exit code so far. */
+/* This function and the following ones print their errors and warnings, and return an exit code. */
 static int make_spec(const struct options *options, const struct settings *settings,
                      struct scenario_row *row) {
     struct diagnostics diagnostics;
@@ -108,7 +108,7 @@ static int make_spec(const struct options *options, const struct settings *setti
     return diagnostics_print(&diagnostics);
 }
 
-/* A configuration overrides the options, as those override the scenario. */
+/* Applies one --with configuration.  Precedence: configuration, then options, then scenario. */
 static int configure_row(const struct options *options, const char *with,
                          struct scenario_row *row) {
     struct settings overrides, merged = options->settings;
@@ -125,7 +125,7 @@ static int configure_row(const struct options *options, const char *with,
     text_add(&name, settings_have(&overrides, SETTING_NAME) ? overrides.name : with);
     row->configuration = with;
 
-    /* A random seed would differ between the configurations, and between their shards. */
+    /* Default to a fixed seed: a random one would differ between configurations and shards. */
     settings_override(&merged, &overrides);
     if (!settings_have(&merged, SETTING_SEED) &&
         !settings_have(&row->scenario->header, SETTING_SEED)) {
@@ -139,7 +139,7 @@ static int configure_row(const struct options *options, const char *with,
                : code;
 }
 
-/* Makes the rows of one scenario, the first of which owns it. */
+/* Loads one scenario and fills in its rows.  The first row owns the scenario. */
 static int load_rows(const struct options *options, const char *operand,
                      struct scenario_row rows[]) {
     struct diagnostics diagnostics;
@@ -179,9 +179,9 @@ static int set_trace_paths(const char *pattern, struct scenario_row rows[], int 
     return exit_code_report(err, &info);
 }
 
-/* ---- playing ---- */
+/* ---- execution ---- */
 
-/* Beside a format for machines only failures are narrated, on stderr. */
+/* With a machine-readable format, only failures are logged, on stderr. */
 static enum print_level print_level_of(const struct options *options, enum results_format format) {
     if (is_series(options))
         return PRINT_SILENT;
@@ -210,7 +210,7 @@ static int execute_rows(const struct options *options, struct scenario_row rows[
     return code != EXIT_PASS ? code : scenario_campaign_execute(&request);
 }
 
-/* Lets the subjects check what they can, and says what a dry run has left unchecked. */
+/* Runs each subject's dry-run checks, and reports what could not be checked. */
 static int finish_dry_run(const struct scenario_row rows[], int count) {
     const char *unchecked = NULL;
     for (int i = 0; i < count; i++) {
@@ -235,7 +235,7 @@ static int finish_dry_run(const struct scenario_row rows[], int count) {
     return EXIT_PASS;
 }
 
-/* ---- the command ---- */
+/* ---- command ---- */
 
 static int check_options(const struct options *options) {
     const char *trace = options_text(options, "trace");
@@ -279,7 +279,7 @@ static unsigned unmet_needs(const struct options *options, const struct scenario
     return unmet;
 }
 
-/* No scenario is played if anything is wrong with any. */
+/* Runs nothing unless every scenario is valid. */
 static int run_main(const struct options *options) {
     int code = check_options(options);
     if (code != EXIT_PASS)

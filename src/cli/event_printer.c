@@ -1,6 +1,5 @@
-/* Tells a run as lines of text, mostly as what the nodes would say: Node A: "I am the leader!".  It
- * remembers who leads, who is a candidate and whom each node follows, so that only changes are
- * told. */
+/* Prints a run as text, mostly as quotes from the nodes.  Tracks the leader, the candidates and
+ * whom each node follows, so that only changes are printed. */
 #include "cli/event_printer.h"
 
 #include <inttypes.h>
@@ -33,7 +32,6 @@ static const char *scenario_name(const struct trace_header *header) {
     return header->scenario[0] != '\0' ? header->scenario : "no scenario";
 }
 
-/* Prints how a run of programs is set up. */
 static void print_programs_header(FILE *out, const struct trace_header *header) {
     const struct elect_config *elect = &header->elect;
     print(out, "%s: %d nodes, ", scenario_name(header), elect->nodes);
@@ -51,8 +49,6 @@ static void print_programs_header(FILE *out, const struct trace_header *header) 
         print(out, "%s\n", kinds.data);
 }
 
-/* Prints how a run of the built-in election is set up: its nodes, quorum, seed and timers, and
- * the rules that are broken on purpose. */
 static void print_election_header(FILE *out, const struct trace_header *header) {
     const struct elect_config *elect = &header->elect;
     const struct timers *timers = &elect->timers;
@@ -112,14 +108,13 @@ void event_printer_begin(struct event_printer *self, FILE *out, enum print_level
     fflush(out);
 }
 
-/* Returns how many of a leader's writes share one line, so that a line comes about once a second.
- */
+/* Returns how many leader writes to print as one line, for about one line per second. */
 static int64_t writes_per_line(const struct timers *timers) {
     const int64_t interval_us = time_max(timers->leader_write_us, 1);
     return time_max((US_PER_S + interval_us / 2) / interval_us, 1);
 }
 
-/* Returns whether an event is too ordinary to be printed without --verbose. */
+/* Returns true if the event is printed only with --verbose. */
 static bool is_routine(const struct event *event, const struct timers *timers) {
     const enum event_kind kind = event->kind;
     if (kind == EVENT_LEADER_WRITE)
@@ -132,12 +127,12 @@ static bool is_routine(const struct event *event, const struct timers *timers) {
     if (kind == EVENT_RELEASE || kind == EVENT_STORE)
         return true;
 
-    /* Leases pass, since event_quote() tells a new one from a renewal. */
+    /* Let leases through: event_quote() distinguishes a new lease from a renewal. */
     return kind != EVENT_LEASE && history_kind(event) != HISTORY_CHANGES;
 }
 
-/* Writes a command.  One that revives or resumes nodes names only those that it affects, if there
- * are any: `revive all` does nothing to a node that runs. */
+/* Appends a command.  For revive and resume, lists only the affected nodes if there are any, since
+ * `revive all` ignores running nodes. */
 static void describe_command(const struct event_printer *self, struct command command,
                              struct text *out) {
     struct node_set affected = SET_EMPTY;
@@ -152,7 +147,7 @@ static void describe_command(const struct event_printer *self, struct command co
     command_describe(&command, out);
 }
 
-/* Would the event's node only repeat itself, or say what goes without saying? */
+/* Returns true if the event adds nothing to what has been printed. */
 static bool is_redundant(const struct event_printer *self, const struct event *event) {
     if (event->node >= NODES_MAX)
         return false;
@@ -167,7 +162,8 @@ static bool is_redundant(const struct event_printer *self, const struct event *e
     return self->header->subject->is_polled && text_equal(event->role_name, ROLE_NAME_STARTING);
 }
 
-/* A candidacy in the built-in election begins with its pre-vote. */
+/* Tracks which nodes are candidates.  In the built-in election, a node counts as one from its
+ * pre-vote. */
 static void track_candidates(struct event_printer *self, const struct event *event) {
     const enum event_kind kind = event->kind;
     if (event->node >= NODES_MAX)
@@ -207,7 +203,7 @@ static void print_event(struct event_printer *self, const struct event *event) {
         print_line(&self->sink, event->t_us, text.data);
 }
 
-/* Prints the event, which the state does not have yet, if the level of narration asks for it. */
+/* Prints the event if the level includes it.  Call before applying the event to the state. */
 static void print_if_selected(struct event_printer *self, const struct event *event) {
     const struct subject_describe *describe = subject_describe_of(self->header->subject);
     const bool failed =
@@ -225,7 +221,7 @@ static void print_if_selected(struct event_printer *self, const struct event *ev
     track_candidates(self, event);
 }
 
-/* Lets a node that has just acknowledged another say so, if it cannot call it the leader yet. */
+/* Prints a node's vote for another node, unless it already regards some node as the leader. */
 static void print_vote(const struct event_printer *self, const struct event *follow) {
     const struct state *state = &self->state;
     if (follow->leader == NODE_NONE || follow->leader == follow->node ||
@@ -237,7 +233,7 @@ static void print_vote(const struct event_printer *self, const struct event *fol
                 text_temp(votes ? "I vote for %s." : "I follow %s.", node_name(follow->leader)));
 }
 
-/* Lets each node that is awake name its leader, if that is news. */
+/* Prints a line for each unpaused node whose known leader has changed. */
 static void print_leader_changes(struct event_printer *self, int64_t now_us) {
     for (uint8_t node = 0; node < self->state.elect.nodes; node++) {
         const uint8_t leader = state_named_leader(&self->state, node, now_us);

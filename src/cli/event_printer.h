@@ -1,4 +1,4 @@
-/* Narrator: one line for each event, live or recorded: `Node A: "I am the leader!"` */
+/* Prints the events of a live or recorded run, one per line: `Node A: "I am the leader!"` */
 #pragma once
 
 #include <stdbool.h>
@@ -11,21 +11,22 @@
 #include "core/trace/header.h"
 #include "core/trace/state.h"
 
-/* Nothing, only failures, what matters, every event. */
+/* In order: nothing, only failures, important events, all events. */
 enum print_level { PRINT_SILENT, PRINT_QUIET, PRINT_NORMAL, PRINT_VERBOSE };
 
 struct event_printer {
-    struct narration_sink sink; /* first, so that its function finds the rest */
+    struct narration_sink sink; /* must be first: print_line() casts it to the enclosing struct */
     FILE *out;                  /* borrowed */
     enum print_level level;
-    const struct trace_header *header;  /* borrowed */
-    struct state state;                 /* after the events so far */
-    bool is_candidate[NODES_MAX];       /* has said so since it last knew a leader */
-    uint8_t reported_leader[NODES_MAX]; /* the leader that it has named, or NODE_NONE */
+    const struct trace_header *header; /* borrowed */
+    struct state state;                /* after the events so far */
+    /* Has announced that it is a candidate since it last knew a leader. */
+    bool is_candidate[NODES_MAX];
+    uint8_t reported_leader[NODES_MAX]; /* the leader that each node last reported, or NODE_NONE */
 };
 
-/* Prints how the run is set up: engine, nodes, policy, seed, timers. */
+/* Initializes the printer and prints the run's setup: engine, nodes, policy, seed and timers. */
 void event_printer_begin(struct event_printer *self, FILE *out, enum print_level level,
                          const struct trace_header *header);
-/* Prints the event if the level asks for it, and flushes. */
+/* Prints the event if the level includes it, and flushes. */
 void event_printer_event(struct event_printer *self, const struct event *event);

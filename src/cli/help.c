@@ -1,5 +1,4 @@
-/* The text of --help and the reference part of the man page, both made from the tables of commands,
- * options and settings. */
+/* Formats --help and the reference part of the man page. */
 #include "cli/help.h"
 
 #include <stdio.h>
@@ -64,7 +63,7 @@ void help_rules(struct manual *out) {
     }
 }
 
-/* Adds "-n, --nodes N" or "--set lease=DUR". */
+/* Appends "-n, --nodes N" or "--set lease=DUR". */
 static void add_syntax(const struct option_row *row, struct text *out) {
     if (row->letter != '\0')
         text_addf(out, "-%c, ", row->letter);
@@ -73,14 +72,14 @@ static void add_syntax(const struct option_row *row, struct text *out) {
         text_addf(out, "%c%s", row->is_setting ? '=' : ' ', row->argument);
 }
 
-/* `command` is as for option_help_add(). */
+/* Prints one option.  `command` may be NULL, as in option_help_add(). */
 static void print_option(struct manual *out, const struct subcommand *command,
                          const struct option_row *row) {
     struct text name = text_local(60), help = text_local(OPTION_HELP_BYTES);
     add_syntax(row, &name);
     option_help_add(command, row, &help);
 
-    /* A default that takes many words is left to `list settings`. */
+    /* Omit a long default; `list settings` shows it. */
     const bool is_too_long =
         command != NULL && row->type == TAKES_SETTING && help.length > DESCRIPTION_COLUMNS;
     manual_row(out, name.data, is_too_long ? row->help : help.data);
@@ -143,10 +142,10 @@ void help_settings(struct manual *out) {
 
 /* ---- --help ---- */
 
-/* So that --help fits a screen, it only names these options. */
+/* Options that --help lists by name only, so that it fits on one screen. */
 static const struct brief_group {
     const char *label;
-    const char *names; /* with a blank on both sides of each */
+    const char *names; /* each name has a space on both sides */
 } brief_groups[] = {
     { "As in `run`: ", "" }, /* the dashboard's settings */
     { "Your own election (ringleader help embedded): ", " state client works begins ends names " },
@@ -155,7 +154,7 @@ static const struct brief_group {
     { "Also: ", " force help version " },
 };
 
-/* Returns the group that names an option, or NULL if it has a line of its own. */
+/* Returns the brief group of an option, or NULL if the option gets its own line. */
 static const struct brief_group *group_of(const struct subcommand *command,
                                           const struct option_row *row) {
     if (command == &cmd_dashboard && row->type == TAKES_SETTING && row->min != SETTING_NODES)
@@ -169,7 +168,7 @@ static const struct brief_group *group_of(const struct subcommand *command,
     return NULL;
 }
 
-/* Writes the options of a group; with NULL, those that have lines of their own. */
+/* Prints the options in `group`, or those in no group if it is NULL. */
 static void print_group(struct manual *out, const struct subcommand *command,
                         const struct brief_group *group) {
     const struct option_row *rows[OPTIONS_MAX];
@@ -270,7 +269,7 @@ static void print_reference(struct manual *out, const struct subcommand *command
 void help_reference(struct manual *out) {
     out->markdown = true;
     out->columns = 0;
-    /* The first heading is printed here, so what follows is set off by a blank line. */
+    /* The first heading is printed directly, so the next block needs a blank line before it. */
     out->has_output = true;
 
     fputs("# COMMANDS\n", out->out);

@@ -1,4 +1,4 @@
-/* Help that is made from our tables: --help, and the reference in the man page. */
+/* Generates --help and the man page's reference from the command, option and setting tables. */
 #pragma once
 
 #include "cli/subcommands.h"
@@ -9,16 +9,16 @@ int help_show(const struct subcommand *command);
 
 /* Writes a command's --help. */
 void help_command(struct manual *out, const struct subcommand *command);
-/* Writes `ringleader help`: how to find help, all commands, and the pages of the manual. */
+/* Writes the output of `ringleader help`: an overview, the commands and the manual pages. */
 void help_contents(struct manual *out);
 /* Writes all commands, statements, keys and exit codes, as Markdown. */
 void help_reference(struct manual *out);
 
-/* Writes all settings with their defaults, under headings that say for whom they are. */
+/* Writes all settings with their defaults, grouped by what they apply to. */
 void help_settings(struct manual *out);
 /* Writes a row for each property. */
 void help_properties(struct manual *out);
-/* Writes a row for each rule that --break can break. */
+/* Writes a row for each rule that --break can disable. */
 void help_rules(struct manual *out);
 /* Writes a row for each statement of the scenario language. */
 void help_statements(struct manual *out);

@@ -1,5 +1,5 @@
-/* The short program, which `make run` builds: the dashboard and the course, node programs, replays
- * and headless scenarios.  The full program begins in cli/full/main.c. */
+/* Entry point of the minimal build (`make run`): the dashboard, the course, node programs, replays
+ * and headless scenarios.  The full build starts in cli/full/main.c. */
 #include <stddef.h>
 
 #include "cli/start.h"

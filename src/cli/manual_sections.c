@@ -1,4 +1,4 @@
-/* Walks through a page block by block.  Of Markdown it knows only headings and fences. */
+/* Scans a manual page block by block.  Understands only Markdown headings and code fences. */
 #include "cli/manual_sections.h"
 
 #include <ctype.h>
@@ -14,13 +14,13 @@
 
 enum { NAMES_BYTES = 600 };
 
-/* The lines up to and with the next empty one that is outside a fence. */
+/* The lines up to and including the next empty line outside a code fence. */
 struct page_block {
     const char *begin, *end;
-    size_t level; /* of the heading with which it begins; 0: it is a paragraph */
+    size_t level; /* heading level; 0 for a paragraph */
 };
 
-/* Moves on to the block that begins at self->end.  Returns false at the end of the page. */
+/* Advances to the next block.  Returns false at the end of the page. */
 static bool next_block(const struct builtin *page, struct page_block *self) {
     const char *const page_end = page->bytes + page->length;
     bool is_fenced = false;
@@ -38,7 +38,7 @@ static bool next_block(const struct builtin *page, struct page_block *self) {
     return self->begin < page_end;
 }
 
-/* Returns a character as a search compares it. */
+/* Normalizes a character for comparison. */
 static int fold_char(char c) {
     return c == '-' || c == '_' || c == '\n' ? ' ' : tolower((unsigned char)c);
 }
@@ -50,7 +50,7 @@ static bool begins_with(const char *text, const char *query) {
     return query[same] == '\0';
 }
 
-/* Is `longer` the same as `word`, or its plural? */
+/* Returns true if `longer` equals `word` or its plural. */
 static bool is_form_of(const char *longer, const char *word) {
     if (!begins_with(longer, word))
         return false;
@@ -84,7 +84,7 @@ static bool has_name(const struct page_block *heading, const char *query) {
 }
 
 bool sections_print_named(FILE *out, const struct builtin *page, const char *name) {
-    size_t open_level = 0; /* of the section that is being printed; 0: none is */
+    size_t open_level = 0; /* level of the section being printed, or 0 */
     bool is_found = false;
 
     for (struct page_block block = { .end = page->bytes }; next_block(page, &block);) {
@@ -110,7 +110,7 @@ static bool mentions(const struct page_block *block, const char *query) {
 }
 
 bool sections_print_mentions(FILE *out, const struct builtin *page, const char *query) {
-    struct page_block heading = { 0 }; /* until a paragraph below it has been printed */
+    struct page_block heading = { 0 }; /* cleared once printed */
     bool is_found = false;
 
     for (struct page_block block = { .end = page->bytes }; next_block(page, &block);) {
@@ -119,7 +119,7 @@ bool sections_print_mentions(FILE *out, const struct builtin *page, const char *
             continue;
         }
 
-        /* A heading that mentions the word brings its first paragraph with it. */
+        /* If the heading matches, print its first paragraph too. */
         const bool has_heading = heading.level > 0;
         if (!mentions(&block, query) && !(has_heading && mentions(&heading, query)))
             continue;

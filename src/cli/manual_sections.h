@@ -1,7 +1,8 @@
-/* Finds parts of the manual's pages, and prints their Markdown as it is.
+/* Searches the manual and prints the matching Markdown unchanged.
  *
- * A section is a heading with all that follows, up to the next heading of the same or a higher
- * level.  In what is searched for, case does not matter, and a hyphen counts as a blank. */
+ * A section runs from its heading to the next heading of the same or a higher level.  Searches
+ * ignore case and treat a hyphen as a space.
+ */
 #pragma once
 
 #include <stdbool.h>
@@ -9,15 +10,15 @@
 
 #include "runtime/io/builtin.h"
 
-/* Prints the sections of a page that have this name, or its singular or plural.  Returns whether
- * there is one.  The names of a section are its heading, the parts of that between commas, and
- * those in a comment right below it:
+/* Prints the sections of `page` called `name` (singular or plural).  Returns true if there are any.
+ * A section's names are its heading, the comma-separated parts of the heading, and the aliases in a
+ * comment below it:
  *
  *     ### pause, resume
  *     <!-- also: stall, freeze -->
  */
 bool sections_print_named(FILE *out, const struct builtin *page, const char *name);
 
-/* Prints the paragraphs of a page in which a word begins with `query`, below their headings.
- * Returns whether there is one. */
+/* Prints, under their headings, the paragraphs of `page` that have a word starting with `query`.
+ * Returns true if there are any. */
 bool sections_print_mentions(FILE *out, const struct builtin *page, const char *query);

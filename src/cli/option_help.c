@@ -1,4 +1,4 @@
-/* Completes the help of options and settings with their defaults. */
+/* Appends the defaults to the help of options and settings. */
 #include "cli/option_help.h"
 
 #include <string.h>
@@ -17,14 +17,14 @@
 
 /* ---- settings ---- */
 
-/* Adds the value of a setting, without its name. */
+/* Appends a setting's value without its name. */
 static void add_value(const struct settings *settings, enum setting setting, struct text *out) {
     struct text line = text_local(100);
     setting_print(settings, setting, &line);
     text_add(out, line.data + strlen(setting_name(setting)) + 1);
 }
 
-/* Does the command give this setting a default of its own?  Then it is in *own. */
+/* Returns true if `command` overrides the setting's default.  The value is stored in *overrides. */
 static bool has_default_override(const struct subcommand *command, enum setting setting,
                                  struct settings *overrides) {
     settings_init(overrides);
@@ -40,8 +40,7 @@ static void add_hop_default(const struct settings *defaults, struct text *out) {
               short_duration(timers.hop_us).data, short_duration(PROGRAM_HOP_US).data);
 }
 
-/* Adds what follows the word "default" for a setting, unless it has none.  `command` may be NULL.
- */
+/* Appends the text after the word "default", if the setting has one.  `command` may be NULL. */
 static void add_general_default(const struct subcommand *command, enum setting setting,
                                 struct text *out) {
     struct settings defaults;

@@ -1,5 +1,5 @@
-/* What help says about an option or a setting.  Its default is printed from the value that the
- * code uses, for --help, the man page, completions and errors alike. */
+/* Builds the help text of an option or setting for --help, the man page, completions and errors.
+ * Defaults are formatted from the values that the code uses. */
 #pragma once
 
 #include "cli/option_row.h"
@@ -8,8 +8,8 @@
 
 enum { OPTION_HELP_BYTES = 500 };
 
-/* Adds the help of a row, or its words if it has none, and its default.  The default of a setting
- * is the one in `command`; with NULL it is the usual one, and then those of commands that differ.
- */
+/* Appends a row's help (or its allowed values if it has none) and its default.  For a setting,
+ * shows the default in `command`; if that is NULL, shows the general default and each command's
+ * override. */
 void option_help_add(const struct subcommand *command, const struct option_row *row,
                      struct text *out);

@@ -1,4 +1,4 @@
-/* The fixed words that an option accepts. */
+/* Lists the allowed values of an option. */
 #include "cli/option_row.h"
 
 #include "core/base/text.h"

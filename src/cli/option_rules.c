@@ -1,4 +1,4 @@
-/* Checks the options that were given against the rules in their rows. */
+/* Checks the given options against the constraints in their rows. */
 #include "cli/option_rules.h"
 
 #include "cli/subcommands.h"
@@ -8,7 +8,7 @@
 #include "report/option_needs.h"
 #include "runtime/session/setup.h"
 
-/* Unlike options_has(), it also finds the settings of a run. */
+/* Unlike options_has(), also finds run settings. */
 static const struct parsed_option *find_given(const struct options *self, const char *name) {
     for (int i = 0; i < self->given_count; i++) {
         if (text_equal(self->given[i].name, name))
@@ -38,7 +38,8 @@ enum err options_check_repeat(const struct options *self, const struct option_ro
                         as_typed(first).data, first->text, text);
 }
 
-/* Commands share rows, so `requires_one_of` may name options that this command does not have. */
+/* Rows are shared between commands, so `requires_one_of` may name options that this command does
+ * not have. */
 static enum err check_required_options(const struct options *self, const struct option_row *row,
                                        struct err_info *info) {
     struct text choices = text_local(200);

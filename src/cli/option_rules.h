@@ -1,4 +1,4 @@
-/* Enforces what the rows of options declare: an option either takes effect or is rejected. */
+/* Enforces the constraints in the option tables: an option either takes effect or is rejected. */
 #pragma once
 
 #include "cli/option_row.h"
@@ -6,14 +6,14 @@
 #include "core/base/error.h"
 #include "core/trace/subject.h"
 
-/* Returns ERR_USAGE if the option takes a single value, and already has another one than `text`. */
+/* Returns ERR_USAGE if a single-valued option already has a value other than `text`. */
 enum err options_check_repeat(const struct options *self, const struct option_row *row,
                               const char *text, struct err_info *info);
 
-/* Returns ERR_USAGE if the options violate an `requires_one_of` or a `conflicts_with`. */
+/* Returns ERR_USAGE if the options violate a `requires_one_of` or a `conflicts_with`. */
 enum err options_check_pairs(const struct options *self, struct err_info *info);
 
-/* Returns the NEEDS() that runs of this subject, with the chosen --format, do not meet. */
+/* Returns the NEEDS() bits that `subject` and the chosen --format do not meet. */
 unsigned options_unmet_needs(const struct options *self, const struct subject *subject);
 
 /* Prints an error and returns EXIT_USAGE if an option has one of the `unmet` needs.  Otherwise

@@ -1,4 +1,4 @@
-/* Reading a parsed command line; cli/parse.c fills it in. */
+/* Accessors for a parsed command line.  cli/parse.c fills it in. */
 #include "cli/options.h"
 
 #include "cli/parse.h"
@@ -59,7 +59,7 @@ bool options_is(const struct options *self, const char *name, const char *value)
 }
 
 struct overwrite_policy options_overwrite_policy(const struct options *self) {
-    /* Not even --force replaces the operands, the script of keys, or the trace. */
+    /* Even --force never overwrites the operands, the key script or the trace. */
     return (struct overwrite_policy){
         .force = options_has(self, "force"),
         .inputs = self->operands,

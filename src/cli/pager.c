@@ -1,5 +1,5 @@
-/* Shows long text.  On a terminal the text is collected first, since only then is it known whether
- * it needs a pager; anywhere else it goes straight to stdout. */
+/* Pager support.  On a terminal the text is buffered to see whether it needs a pager; otherwise it
+ * goes straight to stdout. */
 #include "cli/pager.h"
 
 #include <errno.h>
@@ -23,7 +23,7 @@
 enum {
     COLUMNS_MIN = 30,
     COLUMNS_MAX = 110,     /* longer lines are hard to read */
-    SHELL_CANNOT_RUN = 126 /* this exit code and the next: the shell could not start the command */
+    SHELL_CANNOT_RUN = 126 /* 126 and 127: the shell could not start the command */
 };
 
 /* Returns the size of the terminal on stdout, or 80x24 if it has none. */
@@ -34,8 +34,8 @@ static struct winsize screen_size(void) {
     return size;
 }
 
-/* Returns the length of the longest line.  The last column stays free, because some terminals
- * begin a new line when it is written. */
+/* Returns the maximum line width.  The last column is unused, because some terminals wrap when it
+ * is written. */
 static int line_columns(void) {
     const char *env_columns = getenv("COLUMNS");
     uint64_t columns = 0;
@@ -54,7 +54,7 @@ void pager_open(struct pager *self) {
     self->manual.out = memory != NULL ? memory : stdout;
 }
 
-/* Returns the shell command of the pager, or NULL if none is wanted or installed. */
+/* Returns the pager's shell command, or NULL if paging is disabled or no pager is installed. */
 static const char *pager_command(void) {
     const char *chosen = getenv("PAGER"), *terminal = getenv("TERM");
     if (chosen != NULL)
@@ -97,13 +97,14 @@ static pid_t start_pager(const char *command, int input) {
     return pid;
 }
 
-/* Hands the text to a pager and waits for its end.  Returns false if it could not be started. */
+/* Pipes the text to a pager and waits for it.  Returns false if the pager could not be started. */
 static bool run_pager(const struct pager *self, const char *command) {
     int ends[2];
     if (pipe2(ends, O_CLOEXEC) != 0)
         return false;
 
-    /* Ctrl-C is for the pager.  If it ended us, the shell would prompt while the pager runs. */
+    /* Leave Ctrl-C to the pager.  If this process exited, the shell would prompt while the pager
+     * runs. */
     const struct sigaction ignore = { .sa_handler = SIG_IGN };
     struct sigaction on_interrupt, on_quit;
     sigaction(SIGINT, &ignore, &on_interrupt);
@@ -111,7 +112,7 @@ static bool run_pager(const struct pager *self, const char *command) {
     const pid_t pid = start_pager(command, ends[0]);
     close(ends[0]);
 
-    /* Writing fails if the reader quits early, which is no error. */
+    /* A write error only means that the user quit early. */
     for (size_t done = 0; pid > 0 && done < self->bytes;) {
         const ssize_t written = write(ends[1], self->text + done, self->bytes - done);
         if (written < 0 && errno != EINTR)

@@ -1,8 +1,8 @@
-/* Parses a command line by the tables of its command, in which a row describes one option.
- * Errors are ERR_USAGE, with the message for the user in *info.
+/* The command-line parser.  Every error is ERR_USAGE, with a message for the user in *info.
  *
- * Settings, such as --nodes and --seed, configure a run and can stand in a scenario, too; all other
- * options are stored by name. */
+ * Settings such as --nodes and --seed configure a run and may also appear in a scenario.  All other
+ * options are stored by name.
+ */
 #include "cli/parse.h"
 
 #include <getopt.h>
@@ -36,8 +36,8 @@
 
 /* ---- values ---------------------------------------------------------------------------------- */
 
-/* Parses two numbers with the separator `separator`, such as "3..5", into *left and *right.
- * Returns false unless both are from min to max. */
+/* Parses two numbers and a separator, such as "3..5".  Returns false unless both are in [min,
+ * max]. */
 static bool read_pair(const char *text, const char *separator, uint64_t min, uint64_t max,
                       uint64_t *left, uint64_t *right) {
     const char *end = strstr(text, separator);
@@ -55,8 +55,8 @@ static bool read_number(const struct option_row *row, const char *text, uint64_t
     return text_parse_uint(text, strlen(text), out) && *out >= row->min && *out <= row->max;
 }
 
-/* Parses "A..B", or a single number as a range of one.  Returns false unless it is in rising
- * order and within the row's bounds. */
+/* Parses "A..B" or a single number.  Returns false unless A <= B and both are within the row's
+ * bounds. */
 static bool read_range(const struct option_row *row, const char *text, struct number_range *out) {
     if (read_pair(text, "..", row->min, row->max, &out->first, &out->last))
         return out->first <= out->last;
@@ -74,11 +74,10 @@ static bool read_bytes(struct option_value *value) {
     static const char units[] = "KMGT";
     const size_t digits = strspn(value->text, "0123456789");
     const char letter = (char)(value->text[digits] & ~32);            /* in upper case */
-    const char *unit = letter != '\0' ? strchr(units, letter) : NULL; /* a blank gives \0, too */
+    const char *unit = letter != '\0' ? strchr(units, letter) : NULL; /* a space also becomes \0 */
     if (unit == NULL || value->text[digits + 1] != '\0')
         return false;
 
-    /* Each unit is 2^10 times the one before it. */
     const int shift = 10 * (int)(unit - units + 1);
     if (!text_parse_uint(value->text, digits, &value->bytes))
         return false;
@@ -89,15 +88,14 @@ static bool read_bytes(struct option_value *value) {
     return true;
 }
 
-/* Parses value->text into the member of *value for the row's type, and returns whether it is
- * valid. */
+/* Parses value->text into the member for the row's type.  Returns false if it is invalid. */
 static bool read_value(const struct option_row *row, struct option_value *value) {
     const char *text = value->text;
     int64_t us = 0;
     int word = 0;
     char *end;
 
-    /* If the row has fixed words, the text must be one of them, and `word` becomes its index. */
+    /* If the row has choices, the text must be one of them; `word` becomes its index. */
     while (option_row_choice(row, word) != NULL &&
            !text_equal(option_row_choice(row, word), text)) {
         if (option_row_choice(row, ++word) == NULL)
@@ -117,8 +115,8 @@ static bool read_value(const struct option_row *row, struct option_value *value)
         value->choice_bits |= UINT64_C(1) << word;
         return true;
     case TAKES_PROPERTIES:
-        /* The row's words are "all" and the names of properties, so the text was checked above.
-         * The bit is the enum property, not the index of the word; "all" gives PROPERTY_COUNT. */
+        /* The text was validated above.  The bit is the enum property, not the index of the choice;
+         * "all" gives PROPERTY_COUNT. */
         value->choice_bits |= UINT64_C(1) << property_by_name(text);
         return true;
     case TAKES_NUMBER:
@@ -138,7 +136,7 @@ static bool read_value(const struct option_row *row, struct option_value *value)
         return us >= (int64_t)row->min && us <= STATEMENT_DURATION_MAX_US;
     case TAKES_SPEED: {
         const double speed = strtod(text, &end);
-        /* The negation also refuses NaN. */
+        /* The negated form also rejects NaN. */
         if (*end != '\0' || !(speed >= SPEED_MIN && speed <= SPEED_MAX))
             return false;
         value->speed_permille = (uint64_t)(speed * 1000 + 0.5);
@@ -151,8 +149,7 @@ static bool read_value(const struct option_row *row, struct option_value *value)
     UNREACHABLE();
 }
 
-/* Returns ERR_USAGE with a message that `text` is no value for this option, and what is expected
- * instead. */
+/* Returns ERR_USAGE with a message that says which values the option accepts. */
 static enum err reject_value(const struct option_row *row, const char *text,
                              struct err_info *info) {
     const char *choices[OPTION_CHOICES_MAX];
@@ -203,7 +200,7 @@ struct option_value options_value(const struct options *self, const char *name) 
     return value;
 }
 
-/* Adds the bit of each word in value->text, where commas separate them, to value->choice_bits. */
+/* Parses a comma-separated list of choices into value->choice_bits. */
 static enum err parse_list(const struct option_row *row, struct option_value *value,
                            struct err_info *info) {
     for (const char *at = value->text;; at++) {
@@ -219,14 +216,13 @@ static enum err parse_list(const struct option_row *row, struct option_value *va
     }
 }
 
-/* Stores one occurrence of an option with the value `text`.  A setting goes to self->settings,
- * and repeatable options accumulate.  Returns ERR_USAGE if the
- * value is not valid. */
+/* Stores one occurrence of an option.  Settings go to self->settings, and repeatable options
+ * accumulate.  Returns ERR_USAGE if `text` is invalid. */
 static enum err store_value(struct options *self, const struct option_row *row, const char *text,
                             struct err_info *info) {
     struct option_value value = { .name = row->name, .text = text };
 
-    /* choice_bits collects all occurrences of the option, so begin with the earlier ones. */
+    /* Start from the bits of earlier occurrences. */
     const bool is_list = row->type == TAKES_CHOICES || row->type == TAKES_PROPERTIES;
     if (is_list)
         value.choice_bits = options_choice_bits(self, row->name, 0);
@@ -267,7 +263,8 @@ static enum err store_value(struct options *self, const struct option_row *row, 
     return ERR_NONE;
 }
 
-/* Stores an option, and notes it as it was typed, for the commands that repeat a run. */
+/* Stores an option, and records it as typed so that a command to reproduce the run can be
+ * printed. */
 static enum err add_option(struct options *self, const struct option_row *row, const char *text,
                            struct err_info *info) {
     if (self->given_count == PARSED_OPTIONS_MAX)
@@ -297,7 +294,7 @@ static void add_command_name(const struct subcommand *command, struct text *out)
     text_add(out, command == &cmd_dashboard ? "the dashboard" : text_temp("`%s`", command->name));
 }
 
-/* Says which other commands have an option or a setting of this name, if any does. */
+/* Appends which other commands, if any, accept the option or setting `name`. */
 static void add_owners(const struct subcommand *command, const char *name, struct text *out) {
     int count = 0, listed = 0;
     for (int i = 0; command_set.list[i] != NULL; i++)
@@ -320,7 +317,7 @@ static void add_owners(const struct subcommand *command, const char *name, struc
     }
 }
 
-/* Returns the command's option or setting whose name is most like this one, or NULL. */
+/* Returns the option or setting whose name is closest to `name`, or NULL. */
 static const struct option_row *nearest_row(const struct subcommand *command, const char *name) {
     const struct option_row *rows[OPTIONS_MAX];
     const char *names[OPTIONS_MAX];
@@ -333,8 +330,8 @@ static const struct option_row *nearest_row(const struct subcommand *command, co
     return nearest != NULL ? subcommand_row(command, nearest) : NULL;
 }
 
-/* Refuses `typed`, which is an option with its dashes or the name of a setting.  `value` is what
- * follows it, or NULL. */
+/* Rejects `typed`, an option with its dashes or a setting name, and suggests alternatives.  `value`
+ * is its argument, or NULL. */
 static enum err reject_name(const struct subcommand *command, const char *typed, const char *value,
                             struct err_info *info) {
     const char *name = typed + strspn(typed, "-");
@@ -370,7 +367,7 @@ static enum err reject_name(const struct subcommand *command, const char *typed,
 
 /* ---- --set ----------------------------------------------------------------------------------- */
 
-/* Returns the row whose name stands at the start of `items`, or NULL. */
+/* Returns the row named at the start of `items`, or NULL. */
 static const struct option_row *row_of_item(const struct subcommand *command, const char *items) {
     return subcommand_row(command, text_temp("%.*s", (int)strcspn(items, "=,"), items));
 }
@@ -381,8 +378,8 @@ static bool takes_list(const struct option_row *row) {
     return row->type == TAKES_CHOICES || row->type == TAKES_PROPERTIES;
 }
 
-/* Ends the first item at its comma, and returns the others or NULL.  A list has commas of its own,
- * so it goes on to the next name, as in "voters=A,B,hop=2ms". */
+/* Terminates the first item, and returns the rest or NULL.  A list value contains commas, so it
+ * extends to the next setting name, as in "voters=A,B,hop=2ms". */
 static char *split_item(const struct subcommand *command, char *items) {
     const struct option_row *row = row_of_item(command, items);
     char *comma = strchr(items, ',');
@@ -408,7 +405,8 @@ static enum err parse_setting(struct options *self, const struct subcommand *com
         return err_describe(info, ERR_USAGE,
                             "--set: expected NAME=VALUE (ringleader list settings)");
 
-    /* The lease is an option, but is often changed together with the other timers. */
+    /* --lease is an option, but --set accepts it too, since it is often changed with the other
+     * timers. */
     if (row == NULL || (!row->is_setting && row != option_of_setting(SETTING_LEASE)))
         return reject_name(command, name, value, info);
     if (value == NULL && row->argument[0] != '\0')
@@ -436,14 +434,14 @@ static enum err parse_settings(struct options *self, const struct subcommand *co
 
 enum { LONG_OPTION = 256 }; /* getopt returns this plus the index of the row */
 
-/* Takes the option for which getopt has just returned `result`: '?' if it is unknown or has an
- * unwanted value, and ':' if it lacks one.  An abbreviation counts as unknown. */
+/* Handles one return value of getopt: '?' for an unknown option or an unexpected value, ':' for a
+ * missing value.  Abbreviations count as unknown. */
 static enum err handle_getopt_result(struct options *self, const struct subcommand *command,
                                      int result, char **argv, struct err_info *info) {
     const bool is_bad = result == '?' || result == ':';
     const int code = is_bad ? optopt : result;
 
-    /* The option is two words back if its value was a word of its own. */
+    /* The option is two arguments back if its value was a separate argument. */
     char **word = &argv[optind - (!is_bad && optarg == argv[optind - 1] ? 2 : 1)];
     const char *equals = strchr(*word, '=');
     struct text typed = text_local(64);
@@ -464,15 +462,15 @@ static enum err handle_getopt_result(struct options *self, const struct subcomma
     return add_option(self, row, optarg != NULL ? optarg : "", info);
 }
 
-/* Parses the options in argv with getopt_long(), and makes the remaining words the operands.
- * Returns ERR_USAGE for the first option that is wrong. */
+/* Parses the options with getopt_long(); the remaining arguments become the operands.  Returns
+ * ERR_USAGE at the first invalid option. */
 static enum err parse_options(struct options *self, const struct subcommand *command, int argc,
                               char **argv, struct err_info *info) {
     const struct option_row *rows[OPTIONS_MAX];
     const int count = subcommand_options(command, rows);
     struct option longs[OPTIONS_MAX + 1] = { 0 };
     struct text shorts = text_local(2 * OPTIONS_MAX + 2);
-    text_add(&shorts, ":"); /* so that getopt tells a missing value from an unknown option */
+    text_add(&shorts, ":"); /* makes getopt distinguish a missing value from an unknown option */
 
     for (int i = 0; i < count; i++) {
         const bool has_value = rows[i]->argument[0] != '\0';
@@ -483,7 +481,7 @@ static enum err parse_options(struct options *self, const struct subcommand *com
     }
 
     opterr = 0;
-    optind = 0; /* not 1: this also resets getopt after a line that was refused halfway */
+    optind = 0; /* 0, not 1: also resets getopt after a rejected command line */
     for (int result; (result = getopt_long(argc, argv, shorts.data, longs, NULL)) != -1;) {
         const enum err err = handle_getopt_result(self, command, result, argv, info);
         if (err != ERR_NONE)
@@ -495,10 +493,10 @@ static enum err parse_options(struct options *self, const struct subcommand *com
     return ERR_NONE;
 }
 
-/* ---- what is under test ---------------------------------------------------------------------- */
+/* ---- the subject ---- */
 
-/* Returns ERR_USAGE if one of our options stands behind the name of an entry of a catalog, which
- * would get it and refuse to start. */
+/* Returns ERR_USAGE if a ringleader option follows the name of a catalog entry, which would receive
+ * it and fail to start. */
 static enum err check_entry_options(char *const *arguments, int count, struct err_info *info) {
     if (catalog_find(arguments[0]) == NULL)
         return ERR_NONE;
@@ -514,10 +512,10 @@ static enum err check_entry_options(char *const *arguments, int count, struct er
     return ERR_NONE;
 }
 
-/* Makes the last `count` words of the line the program that each node runs. */
+/* Sets the node program to the `count` strings in `arguments`. */
 static enum err set_program(struct options *self, char *const *arguments, int count,
                             struct err_info *info) {
-    /* With one byte more than a setting holds, a line that is too long is refused, and not cut. */
+    /* One extra byte, so that an overlong command is rejected rather than truncated. */
     struct text command = text_local(PROGRAM_BYTES + 1);
     struct statement_error error;
     for (int i = 0; i < count; i++) {
@@ -533,7 +531,7 @@ static enum err set_program(struct options *self, char *const *arguments, int co
     return check_entry_options(arguments, count, info);
 }
 
-/* Takes the words after `--`, if any, as the program, and lowers *argc to exclude them. */
+/* Uses the arguments after `--`, if any, as the program, and reduces *argc to exclude them. */
 static enum err parse_program(struct options *self, int *argc, char **argv, struct err_info *info) {
     int dashes = 1;
     while (dashes < *argc && !text_equal(argv[dashes], "--"))
@@ -546,7 +544,7 @@ static enum err parse_program(struct options *self, int *argc, char **argv, stru
     return set_program(self, argv + dashes + 1, count, info);
 }
 
-/* Is the program an entry of a catalog, with --help among its options? */
+/* Returns true if the program is a catalog entry with --help among its options. */
 static bool asks_entry_for_help(char *const *program) {
     if (program == NULL || catalog_find(program[0]) == NULL)
         return false;
@@ -569,7 +567,7 @@ static bool is_bundled(const char *word) {
     return catalog_find(word) != NULL || example_program_find(word) != NULL;
 }
 
-/* What is shipped needs no `--` if it is the last operand, as in `ringleader raft`. */
+/* Accepts a bundled program or system as the last operand without `--`, as in `ringleader raft`. */
 static enum err parse_bare_program(struct options *self, const struct subcommand *command,
                                    struct err_info *info) {
     if (!command->takes_program || self->program != NULL || self->operand_count == 0)
@@ -583,7 +581,7 @@ static enum err parse_bare_program(struct options *self, const struct subcommand
     return set_program(self, last, 1, info);
 }
 
-/* Returns a hint at the system, the scenario or the command that a word may have meant. */
+/* Returns a "did you mean" hint from the names of systems, scenarios and commands. */
 static struct line_text suggest_operand(const struct subcommand *command, const char *word) {
     enum { NAMES_MAX = 200 };
     const char *names[NAMES_MAX];
@@ -619,8 +617,8 @@ static enum err reject_first_word(const char *word, struct err_info *info) {
     return ERR_USAGE;
 }
 
-/* Checks an operand of a command that runs something.  What may be a scenario is left to the
- * command, which says why it cannot be read. */
+/* Validates an operand of a command that runs something.  A possible scenario is left to the
+ * command, which reports read errors itself. */
 static enum err check_operand(const struct subcommand *command, const char *word,
                               struct err_info *info) {
     if (takes_scenarios(command) && (names_scenario(word) || strpbrk(word, "./") != NULL))
@@ -644,7 +642,7 @@ static enum err check_operand(const struct subcommand *command, const char *word
                                              : "; your own comes last, after two dashes");
 }
 
-/* Is this property judged only in subjects that are bound to real time? */
+/* Returns true if the property applies only to subjects that run in real time. */
 static bool needs_real_time(enum property property) {
     for (const struct subject *const *each = subjects_all(); *each != NULL; each++) {
         if (!(*each)->runs_in_real_time && property_applies(property, *each, QUORUM_MAJORITY))
@@ -654,7 +652,7 @@ static bool needs_real_time(enum property property) {
     return true;
 }
 
-/* Returns ERR_USAGE if --require may not name this property in runs of this subject. */
+/* Returns ERR_USAGE if --require cannot name `property` for `subject`. */
 static enum err check_required(enum property property, const struct subject *subject,
                                struct err_info *info) {
     const char *name = property_name(property);
@@ -669,13 +667,13 @@ static enum err check_required(enum property property, const struct subject *sub
         return err_describe(info, ERR_USAGE, "%s needs no --require, and is checked only %s", name,
                             property_info(property)->help);
 
-    /* QUORUM_NONE is the policy of those whose quorum is not known. */
+    /* QUORUM_NONE also stands for an unknown quorum. */
     if (property_is_on_request(property) || property_applies(property, subject, QUORUM_NONE))
         return ERR_NONE;
     if (needs_real_time(property) && !subject->runs_in_real_time)
         return err_describe(info, ERR_USAGE, "--require %s needs a real system", name);
 
-    /* The run will tell.  A scenario may yet choose the quorum, or a program. */
+    /* Decided at run time: a scenario may still choose the quorum or a program. */
     if (needs_real_time(property) || subject->has_known_rules)
         return ERR_NONE;
 
@@ -686,7 +684,7 @@ static enum err check_required(enum property property, const struct subject *sub
                         name);
 }
 
-/* Returns ERR_USAGE if the command or its options do not suit what the nodes run. */
+/* Returns ERR_USAGE if a --require does not apply to the subject. */
 static enum err check_program(const struct options *self, struct err_info *info) {
     const struct subject *subject = subject_select(&self->settings);
     const uint64_t required = options_choice_bits(self, "require", 0);
@@ -699,11 +697,10 @@ static enum err check_program(const struct options *self, struct err_info *info)
     return err;
 }
 
-/* ---- the line -------------------------------------------------------------------------------- */
+/* ---- the whole command line ---- */
 
-/* Returns ERR_USAGE unless the number of operands fits the command's syntax, in which "..."
- * allows many and "[" allows none.  A command that reads a trace or logs and has no operand gets
- * "-" if there is input on stdin. */
+/* Returns ERR_USAGE unless the number of operands matches the command's syntax ("..." allows many,
+ * "[" allows none).  A command that reads traces or logs defaults to "-" if stdin has input. */
 static enum err check_operands(struct options *self, const struct subcommand *command,
                                struct err_info *info) {
     static char dash[] = "-", *const only_stdin[] = { dash };
@@ -737,7 +734,7 @@ static enum err check_operands(struct options *self, const struct subcommand *co
                         command->name, command->example != NULL ? command->example : "--help");
 }
 
-/* Removes each --headless before any `--` from the words, and returns whether there was one. */
+/* Removes every --headless before `--` from argv.  Returns true if there was one. */
 static bool remove_headless(int *argc, char **argv) {
     const int before = *argc;
     for (int i = 1; i < *argc && !text_equal(argv[i], "--");) {
@@ -746,7 +743,7 @@ static bool remove_headless(int *argc, char **argv) {
             continue;
         }
 
-        /* The NULL after the last word moves, too. */
+        /* Also moves the terminating NULL. */
         memmove(&argv[i], &argv[i + 1], (size_t)(*argc - i) * sizeof *argv);
         --*argc;
     }
@@ -754,7 +751,7 @@ static bool remove_headless(int *argc, char **argv) {
     return *argc < before;
 }
 
-/* Returns ERR_USAGE if the parts of a line that has been read do not fit together. */
+/* Returns ERR_USAGE if the parsed options and operands are inconsistent. */
 static enum err check_line(struct options *self, const struct subcommand *command,
                            struct err_info *info) {
     enum err err = options_check_pairs(self, info);
@@ -766,17 +763,17 @@ static enum err check_line(struct options *self, const struct subcommand *comman
 }
 
 enum err options_parse(struct options *self, int argc, char **argv, struct err_info *info) {
-    /* getopt takes the command's name for argv[0]. */
+    /* getopt treats the command name as argv[0]. */
     const struct subcommand *command = &cmd_dashboard;
     if (argc > 1 && argv[1][0] != '\0' && subcommand_find(argv[1]) != NULL) {
         command = subcommand_find(*++argv);
         argc--;
     } else if (argc > 1 && argv[1][0] != '-' && !is_bundled(argv[1]) &&
                check_operand(command, argv[1], info) != ERR_NONE) {
-        return ERR_USAGE; /* the options of a mistyped command are not to blame */
+        return ERR_USAGE; /* report the mistyped command, not its options */
     }
 
-    /* The dashboard without a screen is `run`. */
+    /* --headless turns the dashboard into `run`. */
     const bool headless =
         (command == &cmd_dashboard || command == &cmd_run) && remove_headless(&argc, argv);
     if (headless)

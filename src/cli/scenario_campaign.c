@@ -1,4 +1,5 @@
-/* The positions go through the seeds of the first row, then those of the second, and so on. */
+/* Implements the campaign of `run`.  Positions enumerate the seeds of the first row, then of the
+ * second, and so on. */
 #include "cli/scenario_campaign.h"
 
 #include <inttypes.h>
@@ -52,15 +53,17 @@ static enum campaign_next next_run(struct campaign *campaign, struct campaign_ru
     if (request->seed_count > 1)
         text_addf(&name, ", seed %" PRIu64, run->spec.header.seed);
 
-    /* A program need not do the same again, and an interrupted run is to have its report, too. */
+    /* Record now: a program may be nondeterministic, and an interrupted run still needs its
+     * report. */
     run->is_recorded = row->spec.header.subject->runs_command ||
                        (!request->is_series && request->output.report.path_count > 0);
     return NEXT_RUN;
 }
 
-/* ---- narrating ---- */
+/* ---- event output ---- */
 
-/* The text of a built-in lesson explains the built-in election, which programs do not run. */
+/* A built-in lesson's text describes the built-in election, so it does not apply to other
+ * programs. */
 static bool is_text_misleading(const struct session *session) {
     return session->scenario->is_built_in && !session->header.subject->has_known_rules &&
            !settings_have_command(&session->scenario->header);
@@ -102,7 +105,8 @@ static void execute_run(const struct campaign *campaign, struct campaign_run *ru
 
 /* ---- results ---- */
 
-/* A scenario from stdin is in no command, but the kept folder has it. */
+/* Adds how to reproduce the run.  No command can repeat a scenario from stdin, but the --keep
+ * folder has a copy. */
 static void add_repro_command(struct results *results, struct entry *entry) {
     if (text_equal(entry->source, "-")) {
         results_add_lines(
@@ -134,7 +138,7 @@ static void handle_result(struct campaign *campaign, struct campaign_run *run) {
     reporter_add(&self->reporter, entry, run);
 }
 
-/* Names each thing that is under test once. */
+/* Sets results->subject to the distinct subject names. */
 static void name_subjects(const struct scenario_request *request, struct results *results) {
     const char *lines = "";
     for (int i = 0; i < request->row_count; i++) {
@@ -152,7 +156,7 @@ static void name_subjects(const struct scenario_request *request, struct results
     results->subject = results_copy(results, all.data);
 }
 
-/* Built-in scenarios are left out: the program's version identifies them. */
+/* Skips built-in scenarios, which the program's version identifies. */
 static uint64_t hash_scenarios(const struct scenario_request *request) {
     uint64_t hash = 0;
     for (int i = 0; i < request->row_count; i++) {
@@ -164,7 +168,7 @@ static uint64_t hash_scenarios(const struct scenario_request *request) {
     return hash;
 }
 
-/* Lets the configurations of a scenario share one axis, so that a reader can compare them. */
+/* Gives all configurations of a scenario the same time axis, for comparison. */
 static void align_timelines(struct results *results) {
     for (size_t i = 0; i < results->count; i++) {
         struct entry *entry = results->entry[i];
@@ -179,7 +183,7 @@ static void align_timelines(struct results *results) {
     }
 }
 
-/* ---- the campaign ---- */
+/* ---- campaign ---- */
 
 enum campaign_mode scenario_campaign_mode(const struct scenario_row rows[], int count,
                                           bool is_series) {
@@ -194,7 +198,7 @@ enum campaign_mode scenario_campaign_mode(const struct scenario_row rows[], int 
     return are_simulated && is_series ? CAMPAIGN_THREADS : CAMPAIGN_SEQUENTIAL;
 }
 
-/* Only a run that is played in turn is narrated while it goes on. */
+/* Events can be printed live only if the runs are sequential. */
 static enum campaign_mode choose_mode(const struct scenario_request *request) {
     if (request->limits.jobs == 1 || (request->row_count == 1 && !request->is_series))
         return CAMPAIGN_SEQUENTIAL;

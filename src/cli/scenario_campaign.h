@@ -1,4 +1,4 @@
-/* The campaign of `run`: each row with each seed. */
+/* The campaign of `run`: runs each scenario row with each seed. */
 #pragma once
 
 #include <limits.h>
@@ -18,23 +18,23 @@ struct scenario_row {
     const char *configuration; /* borrowed: its --with, or NULL */
     struct scenario *scenario;
     struct run_spec spec; /* with the first seed */
-    char trace[PATH_MAX]; /* what --trace comes to, or "" */
+    char trace[PATH_MAX]; /* the expanded --trace path, or "" */
 };
 
 struct scenario_request {
     const struct scenario_row *rows;
     int row_count;
-    int configuration_count; /* of each scenario; 0 without --with */
+    int configuration_count; /* per scenario; 0 without --with */
     uint64_t seed_count;
-    bool is_series; /* the runs of a row are summed up, and none is narrated */
+    bool is_series; /* aggregate each row's runs instead of printing their events */
     enum print_level print_level;
     struct campaign_limits limits;
     struct reporter_request output;
 };
 
-/* Returns how several runs of these rows can be parallel, or CAMPAIGN_SEQUENTIAL if they cannot. */
+/* Returns how these rows can run in parallel, or CAMPAIGN_SEQUENTIAL if they cannot. */
 enum campaign_mode scenario_campaign_mode(const struct scenario_row rows[], int count,
                                           bool is_series);
 
-/* Plays the runs and tells their results.  Returns the exit code. */
+/* Executes the runs and reports their results.  Returns the exit code. */
 int scenario_campaign_execute(const struct scenario_request *request);

@@ -21,8 +21,8 @@
 #include "runtime/session/setup.h"
 #include "tui/tui_main.h"
 
-/* Is called when an assertion has failed: restores the terminal, and prints `text` and how to
- * report the bug.  It is async-signal-safe. */
+/* Assertion handler: restores the terminal, then prints `text` and how to report the bug.
+ * Async-signal-safe. */
 static void on_require_failed(const char *text) {
     static const char advice[] =
         "\nringleader " VERSION ": this is a bug; please report this and the line above together "
@@ -35,7 +35,7 @@ static void on_require_failed(const char *text) {
 bool start_process(void) {
     program_version = "ringleader " VERSION;
 
-    /* If 0, 1 or 2 is closed, a pipe would take its place, and our text would go to a node. */
+    /* If fd 0, 1 or 2 were closed, a pipe would reuse it and our output would go to a node. */
     for (int fd = 0; fd <= 2; fd++) {
         if (fcntl(fd, F_GETFD) >= 0 || errno != EBADF)
             continue;
@@ -55,7 +55,7 @@ int start_command(int argc, char **argv) {
     struct err_info info = { "" };
     require_on_failure = on_require_failed;
 
-    /* A closed pipe and a limit on file size are to be errors of write(). */
+    /* Make write() fail on a closed pipe or the file size limit, instead of raising a signal. */
     const struct sigaction ignore = { .sa_handler = SIG_IGN };
     sigaction(SIGPIPE, &ignore, NULL);
     sigaction(SIGXFSZ, &ignore, NULL);
@@ -65,8 +65,8 @@ int start_command(int argc, char **argv) {
         return exit_code_report(err, &info);
 
     const int code = subcommand_run(&options);
-    /* The launcher starts the programs of all runs, and is closed only here. */
+    /* The launcher is shared by all runs, so it is closed only here. */
     programs_close();
-    /* After a signal that a command has noted, exit with 128 + its number, as shells do. */
+    /* After a caught signal, exit with 128 + its number, as shells do. */
     return signals_pending() != 0 ? EXIT_SIGNAL_BASE + signals_pending() : code;
 }

@@ -57,7 +57,7 @@ const struct option_row *option_of_setting(enum setting setting) {
     return &options[setting];
 }
 
-/* Adds a table, which may be NULL, to so many rows.  Returns their new number. */
+/* Appends `table`, which may be NULL, to the first `count` rows.  Returns the new count. */
 static int add_rows(const struct option_row *table, const struct option_row *rows[OPTIONS_MAX],
                     int count) {
     for (const struct option_row *row = table; row != NULL && row->name != NULL; row++) {
@@ -137,8 +137,7 @@ int subcommand_run(const struct options *options) {
     const struct subcommand *command = subcommand_find(options->command);
     int code = EXIT_PASS;
 
-    /* The hint is only for a person who is waiting, and must not be printed across the
-     * dashboard. */
+    /* Show the hint only on a terminal, and never over the dashboard. */
     if (isatty(STDERR_FILENO) && command != &cmd_dashboard && command != &cmd_course)
         programs_launcher.on_slow_init = advise_to_flush;
 

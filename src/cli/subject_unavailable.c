@@ -1,4 +1,4 @@
-/* Tells, without knowing them, which commands and traces may be those of other subjects. */
+/* Guesses which commands and traces belong to subjects that this build omits. */
 #include "cli/subject_unavailable.h"
 
 #include <limits.h>
@@ -17,7 +17,7 @@
 
 enum file_class { FILES_NONE, FILES_PLAIN, FILES_ADAPTER };
 
-/* Does the head of this file say that it is no node program (assets/manual/embedded.md)? */
+/* Returns true if the file's header marks it as an adapter (assets/manual/embedded.md). */
 static bool is_adapter(const char *path) {
     char head[2048] = "\n";
     size_t length;
@@ -25,7 +25,7 @@ static bool is_adapter(const char *path) {
            strstr(head, "\n# system:") != NULL;
 }
 
-/* Returns what kind of files the words of a command name. */
+/* Classifies the files that `command` mentions. */
 static enum file_class classify_files(const char *command) {
     enum file_class found = FILES_NONE;
     for (const char *at = command; *at != '\0'; at += strspn(at, " ")) {
@@ -45,8 +45,8 @@ static enum file_class classify_files(const char *command) {
     return found;
 }
 
-/* The user's node program is a file, or an interpreter gets one.  A bare name
- * may be in the catalog of another subject. */
+/* A node program is a file, or an interpreter with a file.  A bare name may be in another subject's
+ * catalog. */
 static bool matches(const struct settings *settings) {
     const char *command = settings->programs.command;
     if (!settings_have_command(settings) || example_program_find(command) != NULL)

@@ -1,5 +1,5 @@
-/* In the short program, this stands for all subjects that are left out.  It claims what may be one
- * of theirs and refuses it, so that it is not taken for a node program, and judged as one. */
+/* Placeholder for the subjects that the minimal build omits.  It matches and rejects their commands
+ * and traces, so that they are not mistaken for node programs. */
 #pragma once
 
 #include "core/trace/subject.h"

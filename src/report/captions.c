@@ -1,4 +1,4 @@
-/* The sentences of a report about what was done to a cluster. */
+/* Describes the effects of commands in a report. */
 #include "report/captions.h"
 
 #include <stddef.h>
@@ -94,7 +94,7 @@ static const char *effect_on_disk(const struct command *command) {
     return "could write to disk as usual again";
 }
 
-/* Returns what a command did to its nodes, in words that follow the names of one or of many. */
+/* Returns the command's effect as a predicate that fits one node or several. */
 static const char *effect_on_nodes(const struct command *command) {
     switch (command->kind) {
     case COMMAND_KILL:

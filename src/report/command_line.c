@@ -1,4 +1,4 @@
-/* Tells a command line again. */
+/* Formats a recorded command line, with edits. */
 #include "report/command_line.h"
 
 #include "core/base/macros.h"
@@ -78,7 +78,7 @@ void command_line_format(const struct command_line *self, const struct command_l
     else if (edits->program != NULL && settings_have_command(edits->program))
         text_addf(out, " -- %s", edits->program->programs.command);
 
-    /* Half of a command would repeat something else. */
+    /* A truncated command would reproduce something else. */
     if (out->truncated)
         *out = text_init(out->data, out->capacity);
 }

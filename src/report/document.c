@@ -10,7 +10,7 @@
 
 enum { FORMATTED_BYTES = 16384 };
 
-/* Divides the text of a block at its tabs.  Code or a quote is one cell, whatever it contains. */
+/* Splits the text of a block at its tabs.  Code and quotes are always a single cell. */
 static void find_cells(struct block *block) {
     for (int i = 0; i < BLOCK_CELLS_MAX; i++)
         block->cell[i] = "";
@@ -109,7 +109,8 @@ static void add_timeline(struct document *self, struct timeline_window window) {
 }
 
 void document_add_plots(struct document *self, struct timeline_window whole) {
-    /* A little space after the end shows what began at the very last moment. */
+    /* Leave a little space after the end, so that a state that began at the last instant is
+     * visible. */
     whole.until_us += time_max((whole.until_us - whole.from_us) / 100, 1);
     struct timeline_window close_up[TIMELINE_CLOSE_UPS_MAX];
     add_timeline(self, whole);

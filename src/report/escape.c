@@ -21,8 +21,8 @@ void escape_html(FILE *out, const char *string) {
     }
 }
 
-/* Returns the length of a name such as `kill-all` or `python3 node.py` with its backticks, or 0 if
- * none begins at `at`.  Our own sentences quote names so, and nothing in them can be markup. */
+/* Returns the length, with backticks, of a quoted name such as `kill-all` or `python3 node.py` at
+ * `at`, or 0 if there is none.  Only characters that cannot be markup are accepted. */
 static size_t quoted_word_bytes(const char *line, const char *at) {
     if (*at != '`' || at[1] == ' ' || (at > line && at[-1] != ' '))
         return 0;
@@ -46,8 +46,8 @@ void escape_html_sentence(FILE *out, const char *string) {
     }
 }
 
-/* Would the character at `at` be markup?  Some are only at the beginning of a line, where they
- * make a list or a heading, and some only in an address, which would become a link. */
+/* Returns true if the character at `at` would be markup.  Some characters are markup only at the
+ * start of a line, or in a URL. */
 static bool is_markup(const char *line, const char *at) {
     const size_t before = (size_t)(at - line);
     if (strchr("\\`*_[]<>|~&#$", *at) != NULL || text_starts_with(at, "://"))
@@ -78,8 +78,8 @@ void escape_markdown(FILE *out, const char *string) {
             fputc('\\', out);
         at += print_character(out, at);
 
-        /* GitHub finds @name and #12 after it has read the Markdown, so no backslash helps.  A
-         * space without width does. */
+        /* GitHub finds @name and #12 after parsing the Markdown, so a backslash does not help, but
+         * a zero-width space does. */
         if ((first == '@' && *at != '\0') || (first == '#' && isdigit((unsigned char)*at)))
             fputs("&#8203;", out);
     }

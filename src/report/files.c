@@ -64,14 +64,14 @@ static enum err check_file(struct overwrite_policy policy, const char *path,
     return err != ERR_NONE ? err : output_check_writable(path, info);
 }
 
-/* Opens the summary of a step at its end.  On NULL, *info says why not. */
+/* Opens the step summary for appending.  On failure returns NULL and fills in *info. */
 static FILE *open_step_summary(const char *path, struct err_info *info) {
     struct stat status;
     FILE *file = fopen(path, "ae");
     if (file == NULL)
         output_error(path, ERR_WRITE, strerror(errno), info);
     else if (fstat(fileno(file), &status) == 0 && status.st_size > 0)
-        fputs("\n\n", file); /* which ends a paragraph or a table of somebody else */
+        fputs("\n\n", file); /* ends any preceding paragraph or table */
     return file;
 }
 
@@ -82,7 +82,7 @@ enum err report_file_write(struct overwrite_policy policy, const char *path,
     if (!appends)
         (void)document_format_of(path, &format);
 
-    /* An earlier report is better than none, so it is not replaced in vain. */
+    /* Do not overwrite an earlier report with an incomplete one. */
     if (document->is_out_of_memory)
         return output_error(path, ERR_NO_MEMORY, err_text(ERR_NO_MEMORY), info);
 

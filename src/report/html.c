@@ -28,7 +28,7 @@ static void put_between(FILE *out, const char *before, const char *text, const c
 static void put_code(FILE *out, const char *lines) {
     fputs("<pre>", out);
     while (*lines != '\0') {
-        /* escape_html() would make a newline visible, so it gets the text between them. */
+        /* escape_html() would escape newlines, so write those directly. */
         struct text character = text_local(ESCAPED_CHAR_BYTES);
         if (*lines == '\n') {
             fputc('\n', out);
@@ -75,7 +75,7 @@ static const struct block *put_table(FILE *out, const struct block *head) {
     return row;
 }
 
-/* Writes the numbers that follow each other as cards, and returns the block after them. */
+/* Writes consecutive metrics as cards, and returns the block after them. */
 static const struct block *put_metrics(FILE *out, const struct block *block) {
     fputs("<dl class=\"numbers\">\n", out);
     for (; block != NULL && block->kind == BLOCK_METRIC; block = block->next) {
@@ -89,7 +89,7 @@ static const struct block *put_metrics(FILE *out, const struct block *block) {
     return block;
 }
 
-/* Writes the items that follow each other as a list, and returns the block after them. */
+/* Writes consecutive items as a list, and returns the block after them. */
 static const struct block *put_list(FILE *out, const struct block *block) {
     fputs("<ul>\n", out);
     for (; block != NULL && block->kind == BLOCK_ITEM; block = block->next)
@@ -98,7 +98,7 @@ static const struct block *put_list(FILE *out, const struct block *block) {
     return block;
 }
 
-/* Writes the terms that follow each other as a legend, and returns the block after them. */
+/* Writes consecutive terms as a legend, and returns the block after them. */
 static const struct block *put_terms(FILE *out, const struct block *block) {
     fputs("<dl class=\"terms\">\n", out);
     for (; block != NULL && block->kind == BLOCK_TERM; block = block->next) {
@@ -110,7 +110,7 @@ static const struct block *put_terms(FILE *out, const struct block *block) {
     return block;
 }
 
-/* Writes a block and those that belong to it, and returns the next. */
+/* Writes a block with any blocks that belong to it, and returns the next one. */
 static const struct block *put_block(FILE *out, const struct block *block) {
     switch (block->kind) {
     case BLOCK_TITLE:
@@ -153,7 +153,7 @@ static const struct block *put_block(FILE *out, const struct block *block) {
     case BLOCK_TABLE:
     case BLOCK_LOG:
         return put_table(out, block);
-    case BLOCK_ROW: /* put_table() takes all that have a table */
+    case BLOCK_ROW: /* handled by put_table() */
         break;
     case BLOCK_TIMELINE:
         plot_svg_figure(out, block->window);
@@ -173,7 +173,7 @@ void html_write(FILE *out, const struct document *document) {
     const struct block *block = document->first;
     const bool has_title = block != NULL && block->kind == BLOCK_TITLE;
 
-    /* The policy is a second defence: the browser would run no script, and fetch nothing. */
+    /* The policy is a second line of defence: it forbids scripts and external resources. */
     print_lines(out,
                 OUTPUT_HTML_BEGIN "\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n"
                                   "<meta http-equiv=\"Content-Security-Policy\" "

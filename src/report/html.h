@@ -1,4 +1,4 @@
-/* A report as one HTML file.  It has no script, and refers to no other file. */
+/* Renders a report as a self-contained HTML file, without scripts. */
 #pragma once
 
 #include <stdio.h>
@@ -8,5 +8,5 @@
 
 extern const struct builtin report_style[]; /* one row: report.css */
 
-/* Writes the whole page.  The caller asks `out` for errors. */
+/* Writes the whole page.  The caller checks `out` for errors. */
 void html_write(FILE *out, const struct document *document);

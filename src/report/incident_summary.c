@@ -1,5 +1,4 @@
-/* Collects the story that is told with the failures of a run, from the incidents that a story
- * hands to its sink. */
+/* Builds the incident summary from the steps that a struct incident passes to its sink. */
 #include "report/incident_summary.h"
 
 #include <inttypes.h>
@@ -15,10 +14,10 @@
 #include "core/trace/state.h"
 #include "runtime/io/writer.h"
 
-/* Of what led to the first failure, only so many of the latest steps are told. */
+/* Limit on the steps before the first failure; the latest are retained. */
 enum { CONTEXT_MAX = 32 };
 
-/* Drops the oldest step, except for the faults that may explain a failure yet to come. */
+/* Drops the oldest step, except for the faults that may explain a later failure. */
 static void drop_oldest(struct incident_summary *self) {
     int at = 0;
     while (at == incident_main_fault(self->steps, self->count) ||
@@ -40,7 +39,7 @@ static void add_step(struct incident_collector *self, const struct incident_step
         return;
     }
 
-    /* A step that a full story has dropped arrives before the earlier ones of its incident. */
+    /* A step dropped from a full incident arrives before that incident's earlier steps. */
     int at = all->count++;
     for (; at > 0; at--) {
         const struct incident_step *before = &all->steps[at - 1];
@@ -60,7 +59,7 @@ static void on_dropped(struct incident_sink *sink, const struct incident_step *s
     else if (self->all.count < INCIDENT_SUMMARY_STEPS_MAX - INCIDENT_STEPS_MAX)
         add_step(self, step);
     else
-        self->all.omitted_count++; /* the steps that its story keeps matter more */
+        self->all.omitted_count++; /* the incident's remaining steps matter more */
 }
 
 static bool has_cause(const struct incident_step *steps, int count) {
@@ -75,7 +74,7 @@ static bool has_cause(const struct incident_step *steps, int count) {
 static void on_incident(struct incident_sink *sink, const struct incident_step *steps, int count) {
     struct incident_collector *self = (struct incident_collector *)sink;
 
-    /* A failure without a cause of its own has come of the incident before it. */
+    /* A failure without its own cause results from the preceding incident. */
     if (self->has_failed && !has_cause(steps, count)) {
         for (int i = 0; i < self->previous_count; i++)
             add_step(self, &self->previous[i]);

@@ -17,7 +17,8 @@
 
 #define SEE_HTML "The report in HTML has no limit on its size."
 
-/* The levels of detail, from the highest.  If even the last does not fit, its end is cut off. */
+/* The levels of detail, from the highest.  If even the last does not fit, the output is
+ * truncated. */
 static const struct detail {
     int log_rows;
     size_t code_bytes;
@@ -38,7 +39,7 @@ static void put_between(FILE *out, const char *before, const char *text, const c
 
 /* Writes a cell of a table, and the bar after it. */
 static void put_cell(FILE *out, const char *text, bool is_bold) {
-    /* The stars must touch the text. */
+    /* The asterisks must touch the text. */
     is_bold &= text[0] != '\0' && text[strlen(text) - 1] != ' ';
     put_between(out, is_bold ? " **" : " ", text, is_bold ? "** |" : " |");
 }
@@ -67,7 +68,7 @@ static const struct block *put_table(FILE *out, const struct block *head, int ro
         if (nth >= rows_max / 2 && nth < count - rows_max / 2)
             continue;
 
-        /* A row stands out by the cell that names it, which in a log follows the time. */
+        /* Highlight the cell that names the row, which in a log follows the time. */
         const bool is_highlighted = row->tone == TONE_BAD || row->tone == TONE_STRONG;
         fputc('|', out);
         for (int i = 0; i < columns; i++)
@@ -79,7 +80,7 @@ static const struct block *put_table(FILE *out, const struct block *head, int ro
     return row;
 }
 
-/* Writes the numbers that follow each other as a table, and returns the block after them. */
+/* Writes consecutive metrics as a table, and returns the block after them. */
 static const struct block *put_metrics(FILE *out, const struct block *block) {
     fputs("| | Result | Definition |\n|---|--:|---|\n", out);
     for (; block != NULL && block->kind == BLOCK_METRIC; block = block->next) {
@@ -104,7 +105,7 @@ static void put_verdict(FILE *out, const struct block *block) {
     put_between(out, "", block->cell[1], "\n");
 }
 
-/* Writes a block and those that belong to it, and returns the next. */
+/* Writes a block with any blocks that belong to it, and returns the next one. */
 static const struct block *put_block(FILE *out, const struct block *block,
                                      const struct detail *detail) {
     switch (block->kind) {
@@ -146,7 +147,7 @@ static const struct block *put_block(FILE *out, const struct block *block,
         escape_markdown_code(out, "text", block->text);
         break;
     case BLOCK_CODE:
-        /* Half of a command would repeat something else. */
+        /* A truncated command would reproduce something else. */
         if (strlen(block->text) <= detail->code_bytes)
             escape_markdown_code(out, "sh", block->text);
         else
@@ -156,13 +157,13 @@ static const struct block *put_block(FILE *out, const struct block *block,
         return put_table(out, block, INT_MAX);
     case BLOCK_LOG:
         return put_table(out, block, detail->log_rows);
-    case BLOCK_ROW: /* put_table() takes all that have a table */
+    case BLOCK_ROW: /* handled by put_table() */
         break;
     case BLOCK_TIMELINE:
         plot_text_block(out, block->window);
         break;
     case BLOCK_FOLD:
-        /* This line is HTML, in which GitHub reads no Markdown. */
+        /* This line is HTML, in which GitHub does not parse Markdown. */
         fputs("<details><summary>", out);
         escape_html(out, block->text);
         fputs("</summary>\n", out);
@@ -177,14 +178,14 @@ static const struct block *put_block(FILE *out, const struct block *block,
 
 /* The document in one level of detail. */
 struct draft {
-    char *text;   /* owned */
-    size_t bytes; /* of the text */
+    char *text; /* owned */
+    size_t bytes;
     size_t
-        fit_bytes; /* up to the last end of a block, outside any fold, that is within the limit */
+        /* The longest prefix within the limit that ends after a block, outside any fold. */
+        fit_bytes;
 };
 
-/* Writes a draft, but no further than it takes to exceed the limit.  Returns false without
- * memory. */
+/* Writes a draft, stopping once it exceeds the limit.  Returns false if memory runs out. */
 static bool write_draft(struct draft *draft, const struct document *document,
                         const struct detail *detail) {
     enum { FOOTER_BYTES = 200 };

@@ -1,4 +1,4 @@
-/* A report as GitHub's Markdown, for an issue or the summary of a job. */
+/* Renders a report as GitHub Markdown, for an issue or a job summary. */
 #pragma once
 
 #include <stdbool.h>
@@ -6,9 +6,9 @@
 
 #include "report/document.h"
 
-/* GitHub refuses an issue or a comment of more characters than this. */
+/* GitHub's size limit for an issue or a comment. */
 enum { MARKDOWN_BYTES_MAX = 65536 };
 
-/* Writes at most MARKDOWN_BYTES_MAX.  What is left out for that is said in its place.  Returns
- * false if memory runs out; the caller asks `out` for other errors. */
+/* Writes at most MARKDOWN_BYTES_MAX bytes, marking any omissions.  Returns false if memory runs
+ * out; the caller checks `out` for write errors. */
 bool markdown_write(FILE *out, const struct document *document);

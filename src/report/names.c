@@ -1,7 +1,6 @@
-/* Shortens the names of a cluster's members, as its logs give them, to a number of columns while
- * keeping them distinct.  What all names share is dropped first: "etcd-1.example" becomes
- * "etcd-1", then "…1".  Lengths and positions count characters, not bytes.
- */
+/* Shortens member names while keeping them distinct.  The common parts are dropped first:
+ * "etcd-1.example" becomes "etcd-1", then "…1".  Lengths and positions count characters, not
+ * bytes. */
 #include "report/names.h"
 
 #include <string.h>
@@ -14,7 +13,7 @@
 /* A printable name, indexed by character. */
 struct indexed_name {
     char text[NAME_BYTES];
-    uint8_t at[NAME_BYTES]; /* the byte at which each character begins, and the last ends */
+    uint8_t at[NAME_BYTES]; /* byte offset of each character, and of the end */
     int count;
 };
 
@@ -47,8 +46,8 @@ static bool is_separator(uint32_t code) {
     return code == '.' || code == '-' || code == '_' || code == ':' || code == '@' || code == '/';
 }
 
-/* Returns how many characters all `count` names share at their beginning, or with from_end at
- * their end, leaving at least `min_remaining` in each. */
+/* Returns the length of the names' common prefix, or suffix if `from_end`, leaving at least
+ * `min_remaining` characters in each. */
 static int shared_length(const struct indexed_name *names, int count, bool from_end,
                          int min_remaining) {
     for (int same = 0;; same++) {
@@ -62,8 +61,8 @@ static int shared_length(const struct indexed_name *names, int count, bool from_
     }
 }
 
-/* Decides how much of what all names share is dropped to fit them into `cols` columns.  It drops
- * a whole suffix first (".example", ":6379"), then as much of the prefix as is needed. */
+/* Decides how much of the common parts to drop so that the names fit into `cols` columns: first a
+ * whole suffix (".example", ":6379"), then as much of the prefix as is needed. */
 static struct common_affixes find_common_affixes(const struct indexed_name *names, int count,
                                                  int cols) {
     struct common_affixes common_affixes = { 0, 0 };
@@ -89,7 +88,8 @@ static struct common_affixes find_common_affixes(const struct indexed_name *name
             return (struct common_affixes){ head, common_affixes.tail };
     }
 
-    /* Too little is shared: drop all of that, unless "…" would only replace one character. */
+    /* The common prefix is too short: drop all of it, unless "…" would replace only one
+     * character. */
     if (common_affixes.head > most)
         common_affixes.head = most > 1 ? most : 0;
     return common_affixes;
@@ -100,7 +100,7 @@ static void add_part(struct text *out, const struct indexed_name *name, int from
     text_add_n(out, name->text + name->at[from], (size_t)(name->at[to] - name->at[from]));
 }
 
-/* How to abbreviate what is still too long.  The last style always gives distinct names. */
+/* How to abbreviate a name that is still too long.  The last style always gives distinct names. */
 enum abbreviation { KEEP_BEGINNING, KEEP_END, KEEP_BOTH, NUMBERED };
 
 /* Writes the name in at most `cols` columns, without the common parts.  If it is still too long,
@@ -109,7 +109,7 @@ enum abbreviation { KEEP_BEGINNING, KEEP_END, KEEP_BOTH, NUMBERED };
 static void abbreviate(struct text *out, const struct indexed_name *name,
                        struct common_affixes common_affixes, int cols, enum abbreviation style,
                        int number) {
-    /* `space` is what the "…" for a dropped prefix leaves of the columns. */
+    /* `space` excludes the "…" for a dropped prefix. */
     const int end = name->count - common_affixes.tail, space = cols - (common_affixes.head > 0);
     if (style == NUMBERED) {
         /* Two columns go to "#3".  With at most 10 nodes, the last digits all differ. */
@@ -134,7 +134,6 @@ static void abbreviate(struct text *out, const struct indexed_name *name,
     }
 }
 
-/* Do the first `count` names all differ? */
 static bool are_distinct(const struct names *self, int count) {
     for (int one = 0; one < count; one++) {
         for (int other = 0; other < one; other++) {

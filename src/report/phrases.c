@@ -1,5 +1,4 @@
-/* The usual phrases, which follow from the traits of a subject.  core/trace/summary.h has the
- * exact rules behind the definitions. */
+/* The default report texts.  core/trace/summary.h has the exact rules behind the definitions. */
 #include "report/phrases.h"
 
 #include <stddef.h>

@@ -1,4 +1,4 @@
-/* Divides a window of a timeline into columns, for the pictures in SVG and in text. */
+/* Divides a window of a timeline into columns, for rendering as SVG or text. */
 #include "report/plot.h"
 
 #include <inttypes.h>
@@ -47,7 +47,7 @@ static bool has_wall_clock(const struct plot *self) {
     return header_of(self) == NULL;
 }
 
-/* Does the lane show anything within the window? */
+/* Returns true if the lane shows anything within the window. */
 static bool is_used(struct timeline_window window, int lane) {
     int count;
     const struct lane_interval *interval = timeline_intervals(window.timeline, lane, &count);
@@ -107,24 +107,24 @@ const char *plot_lane_name(const struct plot *self, int lane) {
                                                                 : others[lane - NODES_MAX];
 }
 
-/* A walk along the stretches of a lane, from one column to the next. */
+/* Iterates over the intervals of a lane, column by column. */
 struct lane_cursor {
     const struct lane_interval *interval;
     int count;
-    int first; /* the first stretch that has not ended before the column */
+    int first; /* the first interval that has not ended before the column */
     int64_t end_us;
     bool is_node_lane;
 };
 
-/* A state that began at the very last instant gets a microsecond, so that it is seen. */
+/* A state that began at the last instant is given one microsecond, so that it is visible. */
 static int64_t interval_end_us(const struct lane_cursor *cursor, int i) {
     if (i + 1 < cursor->count)
         return cursor->interval[i + 1].from_us;
     return time_max(cursor->end_us, cursor->interval[i].from_us + 1);
 }
 
-/* Returns what the column from from_us to until_us shows, without its place.  That is the stretch
- * at its middle, unless a shorter one would otherwise be seen nowhere. */
+/* Returns the content, but not the position, of the column from `from_us` to `until_us`: the
+ * interval at its middle, unless a shorter one would otherwise be invisible. */
 static struct plot_segment column_content(struct lane_cursor *cursor, int64_t from_us,
                                           int64_t until_us) {
     const int64_t width_us = until_us - from_us, middle_us = from_us + width_us / 2;
@@ -152,7 +152,7 @@ static struct plot_segment column_content(struct lane_cursor *cursor, int64_t fr
             brief = segment;
     }
 
-    /* One of many roles would be a false picture: all nodes might seem to lead at once. */
+    /* Picking one of many roles would mislead: all nodes might seem to lead concurrently. */
     if (cursor->is_node_lane && brief_count > 3 && brief_sum_us > width_us / 2) {
         const struct lane_interval mixed = { .from_us = from_us, .state = LANE_MIXED };
         return (struct plot_segment){ .interval = mixed, .until_us = until_us };
@@ -236,7 +236,7 @@ static int64_t round_step_us(int64_t least_us) {
     return (least_us + US_PER_DAY - 1) / US_PER_DAY * US_PER_DAY;
 }
 
-/* Returns the label of a tick of a run, in a unit that suits the step between ticks. */
+/* Returns the tick label for a run, in a unit that matches the step between ticks. */
 static struct short_text elapsed_label(int64_t t_us, int64_t step_us) {
     if (step_us >= US_PER_HOUR)
         return short_format("%" PRId64 " h", t_us / US_PER_HOUR);
@@ -247,7 +247,7 @@ static struct short_text elapsed_label(int64_t t_us, int64_t step_us) {
     return short_format("%s s", short_decimal(t_us, US_PER_S).data);
 }
 
-/* Returns the label of a tick of logs: the time of day, or at midnight the date. */
+/* Returns the tick label for logs: the time of day, or at midnight the date. */
 static struct short_text clock_label(int64_t local_us, int64_t step_us) {
     struct short_text label;
     struct text text = text_init(label.data, sizeof label.data);
@@ -266,7 +266,7 @@ static struct short_text clock_label(int64_t local_us, int64_t step_us) {
 int plot_ticks(const struct plot *self, int spacing, struct plot_tick out[PLOT_TICKS_MAX]) {
     const struct timeline_window *window = &self->window;
     const int64_t step_us = round_step_us(plot_time_us(self, spacing) - window->from_us);
-    /* In logs it is the time of day that has to be round. */
+    /* For logs, align the ticks to the time of day. */
     const int64_t offset_us = has_wall_clock(self) ? window->timeline->wall_clock.began_us : 0;
     const int64_t past_us = time_plus(window->from_us, offset_us) % step_us;
     int64_t t_us = window->from_us + (step_us - past_us) % step_us;
@@ -323,8 +323,8 @@ struct plot_rate plot_rate(const struct plot *self, int64_t bar_us, int64_t t_us
         sum.lost += timeline->bin[i].lost;
     }
 
-    /* The writes of a batch are spread evenly, although they were not acknowledged evenly.  So a
-     * short bar may have got more than can be written in its time. */
+    /* A batch of writes is spread evenly over its time, so a short bar may exceed the maximum write
+     * rate. */
     const uint64_t most = (uint64_t)(bar_us / US_PER_MS * timeline->writes_per_s_max / 1000);
     if (most > 0 && sum.acknowledged > most)
         sum.acknowledged = most;

@@ -1,9 +1,10 @@
-/* Draws a timeline in SVG.  From top to bottom it has the labels of the marks, the lanes, the bars
- * of the application and of the writes, and the axis.  Downtime and split brain are shaded behind
- * all of these.
+/* Draws a timeline in SVG.  From top to bottom: the labels of the marks, the lanes, the bars for
+ * the application and the writes, and the axis.  Downtime and split brain are shaded in the
+ * background.
  *
- * States differ in height and pattern as well as in colour, so that they can be told apart on
- * paper.  All lengths are pixels, and a column of the plot is one pixel. */
+ * States differ in height and pattern as well as in colour, so that they are distinguishable in
+ * print.  All lengths are in pixels, and a column of the plot is one pixel.
+ */
 #include "report/plot_svg.h"
 
 #include <inttypes.h>
@@ -25,11 +26,11 @@ enum {
     WIDE = 920,
     NARROW = 360,
     RIGHT_MARGIN = 8,
-    LETTER_WIDTH = 7, /* at most, on average; the font is the reader's */
+    LETTER_WIDTH = 7, /* upper bound on the average; the font is the browser's */
     LABEL_ROWS_MAX = 4,
     LABEL_ROW_HEIGHT = 17,
     MARK_HEIGHT = 10,
-    MARK_SPACE_MIN = 20, /* on average, for marks to be labelled */
+    MARK_SPACE_MIN = 20, /* minimum average spacing for marks to get labels */
     LANE_HEIGHT = 26,
     WRITES_HEIGHT = 84,
     WRITES_MARGIN = 14,
@@ -41,21 +42,21 @@ enum {
 
 /* What a figure has drawn, for its legend. */
 struct legend {
-    const struct lane_style *lane_styles[LANE_STATE_COUNT]; /* NULL: not drawn */
+    const struct lane_style *lane_styles[LANE_STATE_COUNT]; /* NULL if not drawn */
     bool mark[MARK_FAILURE + 1];
     bool writes, lost_writes;
     bool series[SERIES_COUNT];
-    double baseline_per_s; /* 0: not drawn */
-    int unlabelled;        /* marks for whose label the wide picture had no space */
+    double baseline_per_s; /* 0 if not drawn */
+    int unlabelled;        /* marks whose label did not fit in the wide version */
 };
 
 struct drawing {
     FILE *out;
     struct plot plot;
     struct legend *legend;
-    bool is_crowded;                   /* there are so many faults that none gets a label */
+    bool is_crowded;                   /* too many faults to label any */
     int left;                          /* where column 0 is */
-    int lanes_top, writes_top, bottom; /* `bottom` is the line of the axis */
+    int lanes_top, writes_top, bottom; /* `bottom` is the axis */
 };
 
 static const char *const mark_styles[] = { [MARK_FAULT] = "fault", [MARK_FAILURE] = "failure" };
@@ -87,7 +88,7 @@ static void begin_mark(FILE *out, enum mark_kind kind, int x, int y) {
           kind == MARK_FAULT ? "l-4-8h8z" : "l-5-5 5-5 5 5z");
 }
 
-/* Ends the open tag of an element, and gives it a text that appears under the mouse. */
+/* Closes the open tag of an element, and adds a tooltip. */
 static void end_with_title(FILE *out, const char *element, const char *title) {
     fputs("><title>", out);
     escape_html(out, title);
@@ -96,22 +97,22 @@ static void end_with_title(FILE *out, const char *element, const char *title) {
 
 /* ---- marks ---- */
 
-/* Where the label of a mark stands. */
+/* The position of a mark's label. */
 struct label {
     struct text text;
     int x;   /* of the mark */
-    int row; /* counted upwards from the lanes; -1: there is no space */
+    int row; /* counted upwards from the lanes; -1 if there is no space */
     bool to_the_left;
 };
 
-/* The labels are laid out from left to right.  This is where the last one of each row ends. */
+/* Where the last label of each row ends.  Labels are laid out from left to right. */
 struct label_rows {
     int end[LABEL_ROWS_MAX];
     int count;
 };
 
-/* Words the label of the marks from mark[*next] on that fall on one pixel, and finds the lowest
- * row with space for it.  Moves *next past those marks. */
+/* Builds one label for the marks from mark[*next] that fall on the same pixel, and finds the lowest
+ * row with space for it.  Advances *next past those marks. */
 static void place_label(const struct drawing *self, const struct timeline_mark *mark, int count,
                         int *next, struct label_rows *rows, struct label *label) {
     const struct timeline_mark *first = &mark[(*next)++];
@@ -159,8 +160,8 @@ static int count_marks(const struct plot *plot) {
 
 enum mark_layer { MEASURE_MARKS, DRAW_LINES, DRAW_LABELS };
 
-/* Draws one layer of a mark.  Only one with a label gets a line through the lanes: hundreds of
- * lines would hide them. */
+/* Draws one layer of a mark.  Only labelled marks get a line, since hundreds of lines would hide
+ * the lanes. */
 static void draw_mark(struct drawing *self, const struct timeline_mark *mark,
                       const struct label *label, enum mark_layer layer) {
     const int baseline = self->lanes_top - MARK_HEIGHT - 4 - label->row * LABEL_ROW_HEIGHT;
@@ -184,7 +185,8 @@ static void draw_mark(struct drawing *self, const struct timeline_mark *mark,
                  label->x + (label->to_the_left ? -4 : 4), baseline, label->text.data);
 }
 
-/* Lays out the marks in the window, and draws one layer of them.  Returns the rows of labels. */
+/* Lays out the marks in the window, and draws one layer of them.  Returns the number of label
+ * rows. */
 static int draw_marks(struct drawing *self, enum mark_layer layer) {
     int count;
     const struct timeline_mark *mark = timeline_marks(self->plot.window.timeline, &count);
@@ -237,7 +239,8 @@ static void draw_segment(struct drawing *self, int lane, const struct plot_segme
     timeline_add_time(self->plot.window.timeline, segment->until_us, &title);
 
     begin_bar(self->out, style_info, x, segment->width, middle);
-    /* Nobody can point at a sliver, and the titles of thousands would double the file. */
+    /* Slivers are too narrow to hover over, and thousands of tooltips would double the file
+     * size. */
     if (segment->width > 2)
         end_with_title(self->out, "rect", title.data);
     else
@@ -250,7 +253,7 @@ static void draw_segment(struct drawing *self, int lane, const struct plot_segme
     if (style_info->height != BAR_FULL || lane > TIMELINE_NETWORK || text_width(label) > space)
         return;
 
-    /* A pattern would make the label hard to read, so that gets a plain background. */
+    /* A pattern would make the label hard to read, so give the label a plain background. */
     const bool is_solid = state == LANE_LEADER;
     if (!is_solid)
         print(self->out, "<rect class=\"plate\" x=\"%d\" y=\"%d\" width=\"%d\" height=\"14\"/>\n",
@@ -310,8 +313,8 @@ static void draw_scale(const struct drawing *self, const char *name, double top_
     put_text(self->out, "axis end", self->left - 8, bottom, "0");
 }
 
-/* Draws the application's successes or errors.  Each has its own scale, because a loop can fail
- * far faster than it works. */
+/* Draws the application's successes or errors.  Each has its own scale, because errors can be far
+ * more frequent than successes. */
 static void draw_series(struct drawing *self, const struct plot_series *bars, int top) {
     const struct plot *plot = &self->plot;
     const int64_t bar_us = bars->bar_us;
@@ -383,7 +386,7 @@ static void draw_axis(const struct drawing *self) {
 
 /* ---- the figure ---- */
 
-/* Draws the picture in one width, and notes in *legend what it shows. */
+/* Draws the figure at one width, and records in *legend what it shows. */
 static void draw(FILE *out, struct timeline_window window, int width, struct legend *legend) {
     struct drawing self = { .out = out, .legend = legend };
     const bool has_writes = window.timeline->acknowledged > 0;
@@ -420,7 +423,7 @@ static void draw(FILE *out, struct timeline_window window, int width, struct leg
     fputs("</svg>\n", out);
 }
 
-/* An entry of the legend is a small picture with one element, whose tag is open in between. */
+/* A legend entry is a small picture with one element, whose tag end_entry() closes. */
 static void begin_entry(FILE *out) {
     fputs("<li><svg width=\"22\" height=\"20\" aria-hidden=\"true\">", out);
 }

@@ -1,7 +1,8 @@
-/* Draws a timeline with characters, since GitHub shows no picture that is part of the text.
+/* Draws a timeline with characters, since GitHub does not show inline images.
  *
- * The block claims to be a `diff`, so that a line that begins with a minus is shown in red: those
- * of split brain and of lost writes.  Every other line begins with a blank. */
+ * The block's language is `diff`, so that lines that begin with a minus are red: those for split
+ * brain and lost writes.  Every other line begins with a blank.
+ */
 #include "report/plot_text.h"
 
 #include <stdbool.h>
@@ -39,7 +40,7 @@ static void add_line(struct text_plot *self, bool is_red, const char *name, cons
     text_add_char(text, '\n');
 }
 
-/* Adds the line of the marks, if there are any, and words what their names mean in *labels. */
+/* Adds the line of marks, if there are any, and appends their legend to *labels. */
 static void add_marks(struct text_plot *self, struct text *labels) {
     const struct plot *plot = &self->plot;
     char cells[LINE_COLUMNS + 1] = "";

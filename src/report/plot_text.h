@@ -1,4 +1,4 @@
-/* A timeline as a code block of Markdown. */
+/* Renders a timeline as a Markdown code block. */
 #pragma once
 
 #include <stdio.h>

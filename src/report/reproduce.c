@@ -1,4 +1,5 @@
-/* Writes the commands that repeat a run.  They can be long, so each is collected in memory. */
+/* Generates the commands that reproduce a run.  They can be long, so each is built in a memory
+ * stream. */
 #include "report/reproduce.h"
 
 #include <inttypes.h>
@@ -32,9 +33,9 @@
 #define BEGIN_LINES " <<'END'\n"
 #define END_LINES "END\n"
 
-/* The text of a block of code while it is written. */
+/* A code block under construction. */
 struct code {
-    FILE *out; /* NULL without memory */
+    FILE *out; /* NULL if memory ran out */
     char *text;
     size_t bytes;
 };
@@ -57,7 +58,7 @@ static void code_close(struct code *self, struct document *document) {
 }
 
 static void print_settings(FILE *out, const struct settings *settings) {
-    /* A name that was taken from the name of a file need not be one word. */
+    /* A name derived from a file name need not be a single word. */
     struct settings printed = *settings;
     if (printed.name[strcspn(printed.name, " \t#")] != '\0')
         printed.specified &= ~(SETTING_BIT(NAME));
@@ -67,7 +68,7 @@ static void print_settings(FILE *out, const struct settings *settings) {
     print_lines(out, lines.data);
 }
 
-/* Does the line do something when nobody reads along?  The others only take their time. */
+/* Returns true if the line has an effect in a non-interactive run.  Other lines only take time. */
 static bool is_executed(const struct scenario_line *line) {
     const enum statement_kind kind = line->statement.kind;
     return kind == STATEMENT_COMMAND || kind == STATEMENT_EXPECT || kind == STATEMENT_ASK ||
@@ -78,7 +79,8 @@ static bool takes_time(const struct scenario_line *line) {
     return !line->is_relative || line->time.amount != 0;
 }
 
-/* Adds the statement of a line that is played.  Without a reader, `ask` is a plain command. */
+/* Appends the statement of an executed line.  In a non-interactive run, `ask` is a plain
+ * command. */
 static void add_statement(const struct scenario_line *line, struct text *out) {
     struct statement statement = line->statement;
     if (statement.kind == STATEMENT_ASK)
@@ -92,7 +94,8 @@ static void print_line(FILE *out, const struct scenario_line *line, const char *
           statement);
 }
 
-/* Prints the `for each X` that begins with this line.  Returns the line after its last turn. */
+/* Prints the `for each X` that begins with this line.  Returns the line after its last
+ * iteration. */
 static const struct scenario_line *print_for_each(FILE *out, const struct scenario_line *first) {
     int count = 1;
     while (first[count].iteration == first->iteration)
@@ -109,7 +112,7 @@ static const struct scenario_line *print_for_each(FILE *out, const struct scenar
     return first + (ptrdiff_t)count * NODES_MAX;
 }
 
-/* A demand reaches from its own line to the next empty one. */
+/* A `demands` line applies up to the next empty line. */
 static void print_extra_requirement(FILE *out, const struct scenario *scenario,
                                     const struct scenario_line *line) {
     const int before = line > scenario->line ? line[-1].extra_index : 0;
@@ -120,7 +123,7 @@ static void print_extra_requirement(FILE *out, const struct scenario *scenario,
         print(out, "demands %s\n", scenario->extras[line->extra_index - 1].text);
 }
 
-/* Leaves out the texts of a lesson. */
+/* Omits the text of a lesson. */
 static void print_statements(FILE *out, const struct scenario *scenario) {
     for (const struct scenario_line *line = scenario->line; line < scenario->line + scenario->count;
          line++) {
@@ -164,10 +167,10 @@ void reproduce_add_command(struct document *document, const char *command,
     code_close(&code, document);
 }
 
-/* When the next statement is due, by the lines since the last one that was played. */
+/* When the next statement is due, accumulated over the lines since the last executed one. */
 struct step_due {
-    int64_t at_us;    /* not before this time of the scenario */
-    int64_t later_us; /* and then so much later */
+    int64_t at_us;    /* not before this scenario time */
+    int64_t later_us; /* plus this delay */
 };
 
 static void add_step(struct document *document, struct step_due due, const char *statement) {
@@ -197,8 +200,8 @@ static void add_steps(struct document *document, const struct scenario *scenario
         if (!scenario_line_exists(line, header->elect.nodes))
             continue;
 
-        /* As in scenario/runner.c, only a run in real time waits for a line that it skips, and then
-         * for a failover more. */
+        /* As in scenario/runner.c, only a real-time run waits for a skipped line, and then for an
+         * extra vote timeout. */
         if (is_skipped && (!header->subject->runs_in_real_time || !takes_time(line)))
             continue;
         if (is_skipped)
@@ -221,7 +224,7 @@ static void add_steps(struct document *document, const struct scenario *scenario
         add_step(document, due, "end");
 }
 
-/* Returns a copy whose times are those of one run, or NULL without memory. */
+/* Returns a copy with timer multiples converted for this run, or NULL if memory runs out. */
 static struct scenario *with_real_times(const struct scenario *scenario,
                                         const struct trace_header *header) {
     struct scenario *copy = malloc(sizeof *copy);
@@ -252,7 +255,7 @@ void reproduce_describe_seed(const struct command_line *line, const char *source
 void reproduce_add_scenario(struct document *document, const struct command_line *line,
                             const char *source, const char *configuration,
                             const struct scenario *scenario, const struct trace_header *header) {
-    /* A file is loaded in place of a built-in scenario of the same name. */
+    /* A file takes precedence over a built-in scenario of the same name. */
     const bool is_built_in = (builtin_find(source) != NULL || catalog_scenario(source) != NULL) &&
                              access(source, F_OK) != 0;
     struct text command = text_local(COMMAND_LINE_BYTES);
@@ -366,7 +369,7 @@ void reproduce_describe_file(const struct trace_header *header, const char *path
     struct settings settings;
     settings_from_header(header, &settings);
 
-    /* A scenario cannot hold commands for a shell, so those settings are options. */
+    /* A scenario cannot contain shell commands, so those settings become options. */
     struct settings shell_settings = settings;
     shell_settings.specified &= settings_command_line_only();
 

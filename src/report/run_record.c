@@ -1,7 +1,8 @@
-/* Folds the events of a run into what its report shows.
+/* Builds a run's record from its events.
  *
- * The record has a state and a story of its own.  A story knows only the current incident, and
- * goes on changing its steps, so each step is copied to the record's list whenever it changes. */
+ * The record has its own state and incident.  A struct incident holds only the current incident and
+ * keeps modifying its steps, so each step is copied to the record's list whenever it changes.
+ */
 #include "report/run_record.h"
 
 #include <stdlib.h>
@@ -57,7 +58,7 @@ const struct incident_step *run_record_steps(const struct run_record *self, int 
     return (const void *)self->steps.items.data;
 }
 
-/* Returns NULL if memory has run out before this scene. */
+/* Returns NULL if memory ran out before this context was stored. */
 static struct command_context *context_at(const struct run_record *self, int action) {
     if ((size_t)action >= buffer_bytes(&self->contexts.items) / sizeof(struct command_context))
         return NULL;
@@ -70,15 +71,15 @@ const struct command_context *run_record_context(const struct run_record *self, 
     return context != NULL ? context : &unknown;
 }
 
-/* ---- the story ---- */
+/* ---- incident steps ---- */
 
-/* A command that heals or cuts links may have a second step, about the messages that they hold. */
+/* A command that heals or cuts links may have a second step, for held messages. */
 static bool may_change_kind(const struct incident_step *step) {
     return incident_step_is_cause(step) && !incident_kind_is_hold(step->kind);
 }
 
-/* A step keeps its first event and its node.  It keeps its kind, too, but for cuts that add up to a
- * partition, and the like. */
+/* A step is identified by its first event and its node.  Its kind changes only in cases such as
+ * cuts that add up to a partition. */
 static bool is_same_step(const struct incident_step *one, const struct incident_step *other) {
     return one->first_event == other->first_event && one->node == other->node &&
            (one->kind == other->kind || (may_change_kind(one) && may_change_kind(other)));
@@ -95,8 +96,9 @@ static struct incident_step *find_copy(struct run_record *self, const struct inc
     return NULL;
 }
 
-/* Does `step`, which is new or has just moved, belong before the step `other`?  A program's second
- * leader of a term stands before the violation that it causes, although that is found first. */
+/* Returns true if `step`, which is new or has just moved, belongs before `other`.  A program's
+ * second leader in a term precedes the violation that it causes, although that is detected
+ * first. */
 static bool sorts_before(const struct incident_step *step, const struct incident_step *other) {
     if (step->t_us != other->t_us)
         return step->t_us < other->t_us;
@@ -104,7 +106,7 @@ static bool sorts_before(const struct incident_step *step, const struct incident
            other->first_event >= step->first_event;
 }
 
-/* Moves a copy that is new, or whose time has changed, to its place in the order of time. */
+/* Moves a new or retimed copy to its chronological position. */
 static void put_in_order(struct run_record *self, struct incident_step *copy) {
     const int count = step_count(self);
     struct incident_step *list = (void *)self->steps.items.data;
@@ -117,7 +119,7 @@ static void put_in_order(struct run_record *self, struct incident_step *copy) {
     *copy = moved;
 }
 
-/* Copies the steps in which `incident` differs from `before`. */
+/* Copies the steps that have changed since `before`. */
 static void copy_steps(struct run_record *self, const struct incident *before,
                        const struct incident *incident) {
     for (int i = 0; i < incident->count; i++) {
@@ -133,14 +135,14 @@ static void copy_steps(struct run_record *self, const struct incident *before,
         }
 
         if (copy == NULL)
-            return; /* for lack of memory */
+            return; /* out of memory */
         *copy = *step;
         if (moves)
             put_in_order(self, copy);
     }
 }
 
-/* Copies the steps that time alone adds to a story by now_us. */
+/* Copies the steps that timeouts add to an incident by `now_us`. */
 static void copy_timeout_steps(struct run_record *self, const struct incident *incident,
                                int64_t now_us) {
     struct incident later = *incident;
@@ -148,7 +150,7 @@ static void copy_timeout_steps(struct run_record *self, const struct incident *i
     copy_steps(self, incident, &later);
 }
 
-/* Has a step about held messages taken the place of this one, and so rests on its events? */
+/* Returns true if a step about held messages has replaced `step`, and taken over its evidence. */
 static bool is_replaced(const struct incident_step *step, const struct incident *incident) {
     bool has_successor = false;
     for (const struct incident_step *other = incident->steps;
@@ -163,7 +165,7 @@ static bool is_replaced(const struct incident_step *step, const struct incident 
     return has_successor;
 }
 
-/* Removes the copies of the repairs that a command has undone in their own instant. */
+/* Removes the copies of repairs that a command has undone in the same instant. */
 static void remove_replaced(struct run_record *self, const struct incident *before,
                             int64_t now_us) {
     for (int i = before->count - 1; i >= 0 && before->steps[i].t_us == now_us; i--) {
@@ -231,15 +233,14 @@ static void update_nodes(struct run_record *self, int64_t now_us) {
     }
 }
 
-/* Updates the lanes at each instant before until_us at which time alone changes them. */
+/* Updates the lanes at each timeout before `until_us`. */
 static void advance_time(struct run_record *self, int64_t until_us) {
     for (int64_t t_us = state_next_change(&self->state, self->state.now_us); t_us < until_us;
          t_us = state_next_change(&self->state, t_us))
         update_nodes(self, t_us);
 }
 
-/* Brings the lane of the network up to date.  A partition into two sides is known by the smaller.
- */
+/* Updates the network lane.  A two-way partition is identified by its smaller side. */
 static void update_network(struct run_record *self, int64_t now_us) {
     const struct cuts *cuts = &self->state.cuts;
     struct lane_interval interval = { .from_us = now_us };
@@ -255,7 +256,7 @@ static void update_network(struct run_record *self, int64_t now_us) {
     timeline_set(&self->timeline, TIMELINE_NETWORK, interval);
 }
 
-/* Receives the intervals behind the four numbers. */
+/* Receives the intervals of downtime and split brain. */
 static void on_interval(struct summary_intervals *intervals,
                         const struct summary_interval *interval) {
     struct run_record *self = (struct run_record *)intervals;
@@ -272,8 +273,8 @@ static void on_interval(struct summary_intervals *intervals,
 
 /* ---- events ---- */
 
-/* Returns the scene of a command that is given now.  The nodes that a kill, a pause or the end of
- * either affects are not known yet: record_effect() adds them. */
+/* Returns the context of a command that is issued now.  The nodes that a kill, pause, revive or
+ * resume affects are not known yet; record_effect() adds them. */
 static struct command_context context_of(const struct state *state, const struct command *command,
                                          const struct roles *roles) {
     struct command_context context = {
@@ -316,8 +317,8 @@ static bool is_killed(const struct state_node *node) {
     return node->stop_cause == STOP_KILL || node->stop_cause == STOP_CRASH;
 }
 
-/* Notes that the latest command of this kind that names the node has affected it.  COMMAND_KILL
- * stands for a crash, too. */
+/* Records that the latest command of this kind that names `node` has affected it.  COMMAND_KILL
+ * includes crashes. */
 static void record_effect(struct run_record *self, enum command_kind kind, uint8_t node) {
     int count;
     const struct event *action = run_record_actions(self, &count);
@@ -336,7 +337,8 @@ static void record_effect(struct run_record *self, enum command_kind kind, uint8
     }
 }
 
-/* Lists a command, an expectation or a violation, and marks it if it is a fault or a failure. */
+/* Records a command, an expectation or a violation, and adds a timeline mark for faults and
+ * failures. */
 static void record_action(struct run_record *self, const struct event *event,
                           const struct roles *roles) {
     struct text label = text_local(400);
@@ -357,7 +359,7 @@ static void record_action(struct run_record *self, const struct event *event,
     }
 }
 
-/* Notes whether a polled node has answered with a role at all. */
+/* Records whether a polled node has responded with a role. */
 static void record_role(struct run_record *self, const struct event *event) {
     if (!self->header.subject->is_polled || event->node >= NODES_MAX)
         return;

@@ -1,5 +1,5 @@
-/* Words the parts that the reports of all commands are made of.  The sentences of the story, of
- * commands and of the four numbers are those that the screens show. */
+/* The sections shared by all reports.  They use the same text as the dashboard for incidents,
+ * commands and metrics. */
 #include "report/sections.h"
 
 #include <inttypes.h>
@@ -32,7 +32,7 @@
 #include "runtime/io/version.h"
 #include "runtime/threads/sys.h"
 
-/* ---- the head ---- */
+/* ---- title and verdict ---- */
 
 void sections_add_broken_rules(struct document *document, struct rule_set broken) {
     for (enum rule rule = 0; rule < RULE_COUNT; rule++) {
@@ -91,7 +91,7 @@ void sections_add_unchecked(struct document *document, const struct unchecked *u
         if (reason == UNCHECKED_NONE)
             continue;
 
-        /* A limit that nobody has set is no gap in the result: the numbers are all there. */
+        /* An unset limit leaves no gap in the result, since all metrics are there. */
         if (reason == UNCHECKED_NEEDS_STABLE)
             document_add(document, BLOCK_NOTE,
                          "This test did not check that a leader stays while it reaches a majority "
@@ -105,7 +105,7 @@ void sections_add_unchecked(struct document *document, const struct unchecked *u
     }
 }
 
-/* ---- the four numbers ---- */
+/* ---- metrics ---- */
 
 static const char *metric_title(enum summary_metric metric) {
     static const char *const titles[SUMMARY_METRIC_COUNT] = { "Failover time", "Downtime",
@@ -154,7 +154,7 @@ void sections_add_busy_note(struct document *document, enum block_kind kind,
     document->has_busy_note = true;
 }
 
-/* One number, with a sentence that defines it. */
+/* Adds one metric with its definition. */
 static void add_metric(struct document *document, const struct summary *summary,
                        enum summary_metric metric, const char *title, const char *meaning) {
     struct text value = text_local(100);
@@ -180,7 +180,7 @@ static void add_metric(struct document *document, const struct summary *summary,
     } else if (summary->is_ongoing[metric]) {
         text_add(&value, summary_time(summary_value(summary, metric)).data);
     } else if (metric == SUMMARY_SPLIT_BRAIN && summary->is_split_instantaneous) {
-        text_add(&value, "0 s"); /* sections_add_overlap_note() says why that is not none */
+        text_add(&value, "0 s"); /* explained by sections_add_overlap_note() */
     } else {
         text_add(&value, summary_value(summary, metric) == 0 ? "none" : cell.data);
     }
@@ -255,7 +255,7 @@ void sections_define_metrics(struct document *document, const struct trace_heade
         document_add(document, BLOCK_NOTE, "%s", phrases.precision);
 }
 
-/* ---- the course of a run ---- */
+/* ---- history of a run ---- */
 
 void sections_add_timeline(struct document *document, const struct run_record *record,
                            int64_t until_us) {
@@ -273,14 +273,14 @@ void sections_add_timeline(struct document *document, const struct run_record *r
             "four numbers include it, but the timeline and the story do not.");
 }
 
-/* Adds a row in the place of the items that a list has dropped, if that is before item `index`. */
+/* Adds a placeholder row if the list has dropped items just before item `index`. */
 static void add_gap(struct document *document, const struct record_list *list, int index) {
     if (index == RECORD_LIST_MAX / 2 && list->dropped_count > 0)
         document_add(document, BLOCK_ROW, "…\t%s rows are left out here.",
                      short_count(list->dropped_count).data);
 }
 
-/* Is it an expectation that was not met, or a violation that nobody asked for? */
+/* Returns true for a failed expectation or an unexpected violation. */
 static bool is_failure(const struct event *action) {
     return (action->kind == EVENT_EXPECT && !action->met) ||
            (action->kind == EVENT_VIOLATION && !action->expected);
@@ -375,12 +375,12 @@ static void add_value(const struct trace_header *header, enum setting setting, s
     if (!settings_have(&settings, setting) || phrases_of(header).setting[setting] == NULL)
         return;
 
-    /* A setting is printed as its word and its value, which a flag does not have. */
+    /* setting_print() writes the name and the value; a flag has no value. */
     setting_print(&settings, setting, &line);
     const char *blank = strchr(line.data, ' ');
     const char *value = blank != NULL ? blank + 1 : "yes";
 
-    /* A number of microseconds is easier to read with a point before its last three digits. */
+    /* Show microseconds as milliseconds, for readability. */
     const int digits = (int)strspn(value, "0123456789");
     if (digits > 3 && text_equal(value + digits, "us"))
         text_addf(out, "%.*s.%.3sms", digits - 3, value, value + digits - 3);

@@ -1,4 +1,4 @@
-/* Writes a document as plain text.  Its lines are counted by writing it nowhere. */
+/* Renders a document as plain text.  Lines are counted by rendering without an output stream. */
 #include "report/terminal.h"
 
 #include <stdbool.h>
@@ -14,15 +14,15 @@ enum {
     INDENT_COLS = 2,
     RESULT_COLS = sizeof VERDICT_INDENT - 1,
     GAP_COLS = 2,          /* between two cells */
-    WRAPPED_MIN_COLS = 24, /* with less room, a last cell that does not fit goes below its row */
-    BELOW_ROW_COLS = 6,    /* and is indented by this much */
+    WRAPPED_MIN_COLS = 24, /* with less space, an overlong last cell goes below its row */
+    BELOW_ROW_COLS = 6,    /* indentation of such a cell */
 };
 
 struct cursor {
-    FILE *out; /* NULL: lines are only counted */
+    FILE *out; /* NULL to only count lines */
     int lines;
     int col;    /* at which the next text begins */
-    int blanks; /* before `col`; they are written only if text follows */
+    int blanks; /* pending; written only if text follows */
 };
 
 static void move_to(struct cursor *self, int col) {
@@ -54,8 +54,7 @@ static void end_line(struct cursor *self) {
     *self = (struct cursor){ .out = self->out, .lines = self->lines + 1 };
 }
 
-/* Ends the line with a text, which begins no earlier than at `indent`, and goes on there in further
- * lines.  Each of its lines has the prefix. */
+/* Writes `text` wrapped at `indent`, with `prefix` on each line, and ends the last line. */
 static void put_wrapped(struct cursor *self, int indent, const char *prefix, const char *text) {
     do {
         move_to(self, indent);
@@ -196,7 +195,7 @@ static void put_block(struct cursor *self, const struct block *block) {
     case BLOCK_LOG:
         put_table(self, block);
         break;
-    case BLOCK_ROW: /* put_table() has written it */
+    case BLOCK_ROW: /* handled by put_table() */
     case BLOCK_TIMELINE:
     case BLOCK_FOLD_END:
         break;

@@ -47,7 +47,7 @@ void timeline_free(struct timeline *self) {
 }
 
 const struct lane_interval *timeline_intervals(const struct timeline *self, int lane, int *count) {
-    /* Nothing is ever taken from the front of these buffers, so their items begin at `data`. */
+    /* Nothing is ever removed from the front of these buffers, so their items begin at `data`. */
     *count = (int)(buffer_bytes(&self->lane[lane]) / sizeof(struct lane_interval));
     return (const void *)self->lane[lane].data;
 }
@@ -59,8 +59,8 @@ const struct timeline_mark *timeline_marks(const struct timeline *self, int *cou
 
 /* ---- lanes ---- */
 
-/* Joins neighbours that are both shorter than grain_us, or joined already, into one stretch of
- * LANE_MIXED.  The last stretch still grows, and is left alone.  Returns the new count. */
+/* Merges neighbours that are both shorter than `grain_us`, or already merged, into one LANE_MIXED
+ * interval.  The last interval is still growing, and is not merged.  Returns the new count. */
 static int merge_short_intervals(struct lane_interval *interval, int count, int64_t grain_us) {
     int new_count = 0;
     bool follows_short = false;
@@ -84,7 +84,7 @@ void timeline_set(struct timeline *self, int lane, struct lane_interval interval
     struct lane_interval *all = (void *)buffer->data;
     int count = (int)(buffer_bytes(buffer) / sizeof interval);
 
-    /* A stretch that has lasted no time is replaced. */
+    /* An empty interval is replaced. */
     if (count > 0 && interval.from_us <= all[count - 1].from_us)
         interval.from_us = all[--count].from_us;
     for (int64_t grain_us = 1; count == TIMELINE_INTERVALS_MAX ||
@@ -100,7 +100,7 @@ void timeline_set(struct timeline *self, int lane, struct lane_interval interval
 
 /* ---- marks ---- */
 
-/* Lets each mark stand for the marks of its kind that follow it within grain_us.  Returns the new
+/* Merges into each mark the marks of its kind that follow within `grain_us`.  Returns the new
  * count. */
 static int merge_close_marks(struct timeline_mark *mark, int count, int64_t grain_us) {
     struct timeline_mark *last[MARK_FAILURE + 1] = { NULL };
@@ -157,7 +157,7 @@ static void widen_bins(struct timeline *self) {
 
 void timeline_add_writes(struct timeline *self, int64_t first_us, int64_t last_us, uint32_t count,
                          bool lost) {
-    /* The times of a foreign trace may be anything. */
+    /* The times in a trace are untrusted. */
     first_us = time_min(time_max(first_us, 0), TRACE_TIME_MAX_US);
     last_us = time_min(time_max(last_us, first_us), TRACE_TIME_MAX_US);
     if (count == 0)
@@ -194,7 +194,6 @@ void timeline_add_app(struct timeline *self, enum app_series series, int64_t t_u
 
 /* ---- close-ups ---- */
 
-/* Does one of these windows contain the instant? */
 static bool is_shown(const struct timeline_window *windows, int count, int64_t t_us) {
     for (int i = 0; i < count; i++) {
         if (windows[i].from_us <= t_us && t_us < windows[i].until_us)
@@ -203,8 +202,8 @@ static bool is_shown(const struct timeline_window *windows, int count, int64_t t
     return false;
 }
 
-/* Returns the longest stretch of downtime or split brain that is shorter than below_us, and in
- * none of the windows that are `chosen`.  Without one, the window that it returns is empty. */
+/* Returns the longest interval of downtime or split brain that is shorter than `below_us` and not
+ * in a `chosen` window.  Returns an empty window if there is none. */
 static struct timeline_window longest_unseen(const struct timeline *self, int64_t below_us,
                                              const struct timeline_window *chosen, int count) {
     struct timeline_window best = { self, 0, 0 };
@@ -229,7 +228,7 @@ static struct timeline_window longest_unseen(const struct timeline *self, int64_
 
 int timeline_close_ups(struct timeline_window whole,
                        struct timeline_window out[TIMELINE_CLOSE_UPS_MAX]) {
-    /* A stretch below this part of the whole is too narrow to tell what led to it. */
+    /* An interval below 1/50 of the whole is too narrow to show its cause. */
     enum { READABLE_PART = 50 };
     const int64_t below_us = (whole.until_us - whole.from_us) / READABLE_PART;
     int count = 0;
@@ -240,7 +239,7 @@ int timeline_close_ups(struct timeline_window whole,
         if (length_us < US_PER_MS)
             break;
 
-        /* The cause lies before the stretch, so that side gets the wider margin. */
+        /* The cause precedes the interval, so that side gets the wider margin. */
         next.from_us = time_max(next.from_us - 3 * length_us, whole.from_us);
         next.until_us = time_min(next.until_us + 2 * length_us, whole.until_us);
 

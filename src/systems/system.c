@@ -1,11 +1,11 @@
-/* A real system or a service as a kind of node.  This file has the cluster's thread, takes its
- * lock, and passes lines, frames and commands between these parts:
+/* Implements a real system or a service as a node kind.  This file runs the cluster's thread, takes
+ * its lock, and routes lines, frames and commands between these parts:
  *
- *   node/      the members: their sandboxes, processes and roles, and their start-up
- *   network/   their Ethernet frames, and the faults of links, ports and interfaces
- *   workload/  the clients that write and read back, or the copies of a service
- *   disk/      slow, failing and full disks, inside a member
- *   clock/     a wall clock of its own, inside a member
+ *     node/      the members: their sandboxes, processes, roles and startup
+ *     network/   their Ethernet frames, and the faults of links, ports and interfaces
+ *     workload/  the clients that write and read back, or the instances of a service
+ *     disk/      slow, failing and full disks, inside a member
+ *     clock/     a separate wall clock, inside a member
  */
 #include "systems/system.h"
 
@@ -58,10 +58,10 @@
 
 enum { FRAME_BATCH_MAX = 64, LINE_BATCH_MAX = 1024 };
 
-/* The cluster's lock guards all that changes. */
+/* The cluster's lock guards all mutable state. */
 struct system {
     struct cluster base;
-    struct host host; /* processes, roles, and frames under way, as of programs */
+    struct host host; /* processes, roles and frames in flight, as for node programs */
     struct node_kind kind;
     const struct system_setup *setup; /* in the host's header */
     uint8_t nodes;
@@ -75,31 +75,29 @@ struct system {
     struct log_scanner logs;
     struct log_follower follower;
     struct impact_counter impacts;
-    bool has_work_patterns; /* otherwise `service` is all zero */
+    bool has_work_patterns; /* if false, `service` is zeroed */
     struct job_history app_jobs;
     struct service service;
 
-    bool has_input[SANDBOXES_MAX]; /* there may be frames or lines of it */
+    bool has_input[SANDBOXES_MAX]; /* frames or lines may be waiting */
     bool reports_leaders;          /* the state command has named a leader at least once */
-    int64_t next_tick_us;          /* the next */
-    int64_t paused_since_ns;       /* since; 0: time passes */
-    int64_t
-        wall_clock_origin_us; /* the time of day at cluster time 0, by the last note; 0: none yet */
+    int64_t next_tick_us;
+    int64_t paused_since_ns;      /* 0: not paused */
+    int64_t wall_clock_origin_us; /* wall time at cluster time 0, as last noted; 0: not yet */
 };
 
-/* Returns the system that contains this ring. */
 static struct system *system_of(struct network *ring) {
     return (struct system *)((char *)ring - offsetof(struct system, host.sim.network));
 }
 
-/* Is there space in this step for the events of one more frame, line or tick?
- * A tick emits most: those of the clients and the comparison, and a few (8 at most) of its own. */
+/* has_event_space() checks that this step has capacity for the events of one more frame, line or
+ * tick.  A tick emits the most: those of the clients and the comparison, plus at most 8 of its
+ * own. */
 _Static_assert((int)SERVICE_EVENTS_MAX <= (int)CLIENTS_EVENTS_MAX, "a service emits no more");
 static bool has_event_space(const struct system *self) {
     return self->base.step_events + CLIENTS_EVENTS_MAX + NODES_MAX + 8 <= CLUSTER_STEP_EVENTS;
 }
 
-/* Ends the run, unless `err` is ERR_NONE or it has ended already. */
 static void abort_run(struct system *self, enum err err, const struct err_info *info) {
     if (err == ERR_NONE || self->base.broken)
         return;
@@ -122,8 +120,8 @@ static bool send_frames(struct system *self, uint8_t from) {
     return true;
 }
 
-/* Takes a line of a member's state command.  When a member begins or ceases to lead or to start,
- * the clients are to read their numbers back. */
+/* Handles a line from a member's state command.  When a member enters or leaves the leader or
+ * starting role, the clients must read back. */
 static void on_state(struct system *self, uint8_t id, const char *text) {
     struct state_line line;
     if (!state_line_parse(&self->host, id, text, &line))
@@ -143,7 +141,7 @@ static void on_state(struct system *self, uint8_t id, const char *text) {
         workload_request_read(&self->workload);
 }
 
-/* Hands a member's line to the part that it is for.  One that nobody knows is an error. */
+/* Dispatches a member's line.  An unrecognized line is an error. */
 static void on_line(struct system *self, uint8_t id, const char *line) {
     if (startup_handle_line(&self->startup, id, line))
         return;
@@ -174,21 +172,19 @@ static void on_line(struct system *self, uint8_t id, const char *line) {
         host_error(&self->host, id, text.data);
 }
 
-/* Is there anything to be taken from this member now?  A copy of a service that is paused has to
- * hand over what it printed just before. */
+/* Returns true if the member's output should be read now.  A paused service instance must still
+ * deliver what it printed just before the pause. */
 static bool should_read_from(const struct system *self, uint8_t id) {
     const struct network *ring = &self->host.sim.network;
     return network_is_running(ring, id) ||
            (ring->node[id].alive && set_has(self->service.instances, id));
 }
 
-/* Takes a member's frames and lines, and ends its life if it has exited.  Returns true if there
- * may be more. */
+/* Handles a member's frames, lines and exit.  Returns true if there may be more. */
 static bool receive(struct system *self, uint8_t id) {
     struct host *host = &self->host;
 
-    /* The last frames of a member go out before its exit is noticed: if its process has ended
-     * and frames may be left, come back for them first. */
+    /* Forward a member's last frames before handling its exit. */
     if (network_is_running(&host->sim.network, id) && send_frames(self, id) &&
         host->node[id].process.pid == 0)
         return true;
@@ -200,7 +196,7 @@ static bool receive(struct system *self, uint8_t id) {
         if (i == LINE_BATCH_MAX || !has_event_space(self) || !service_has_space(&self->service))
             return true;
 
-        /* PROCESS_EXITED comes only after all its lines were taken. */
+        /* PROCESS_EXITED comes only after all lines have been read. */
         const enum process_read_result got =
             process_read_line(&host->node[id].process, &line, &length);
         if (got == PROCESS_EXITED)
@@ -220,13 +216,12 @@ static bool receive(struct system *self, uint8_t id) {
     return false;
 }
 
-/* Does the sandbox CLIENT_EXTERNAL or EXTERNAL_APP run? */
 static bool is_external_running(const struct system *self, uint8_t id) {
     return id == EXTERNAL_APP ? self->startup.application.stage == APPLICATION_RUNNING
                               : self->setup->has_external_client;
 }
 
-/* Takes the frames and lines of such a sandbox.  Returns true if there may be more. */
+/* Handles the frames and lines of an external sandbox.  Returns true if there may be more. */
 static bool receive_external(struct system *self, uint8_t id) {
     struct process *process = members_process(&self->members, id);
     const char *name = id == EXTERNAL_APP ? "application's sandbox" : "outside client";
@@ -255,7 +250,7 @@ static bool receive_external(struct system *self, uint8_t id) {
     return true;
 }
 
-/* ---- ten times a second ---- */
+/* ---- ticks ---- */
 
 /* Logs use the time of day, the trace uses cluster time, which can pause.  A note relates the two
  * at the start and whenever they have drifted apart. */
@@ -264,7 +259,7 @@ static void note_time_of_day(struct system *self) {
     struct text date = text_local(32), time = text_local(32);
     const int64_t day_us = sys_wall_clock_us(),
                   drift_us = day_us - self->host.sim.network.now_us - self->wall_clock_origin_us;
-    /* Without a folder for the logs they are not kept, and need no note. */
+    /* Without a log folder the logs are not saved, so no note is needed. */
     if (self->setup->log_folder[0] == '\0' || llabs(drift_us) < DRIFT_MAX_US)
         return;
 
@@ -275,7 +270,6 @@ static void note_time_of_day(struct system *self) {
                  text_temp("the time is %sT%sZ", date.data, time.data));
 }
 
-/* Lets the actions do what is due.  If a step that runs once has failed, that ends the run. */
 static void tick_actions(struct system *self) {
     actions_tick(&self->actions);
     if (self->actions.failure.text[0] != '\0')
@@ -288,8 +282,8 @@ static void tick_actions(struct system *self) {
         members_shut_down(&self->members, set_pop(&self->actions.to_shut_down));
 }
 
-/* Does what is due ten times a second: reports on the clients, checks whether the cluster has
- * started, and asks the members for their next writes and reads. */
+/* Runs ten times a second: reports on the clients, checks whether the cluster has started, and
+ * requests the next writes and reads. */
 static void tick(struct system *self) {
     struct network *ring = &self->host.sim.network;
     struct err_info info;
@@ -306,11 +300,11 @@ static void tick(struct system *self) {
     self->next_tick_us = clients_next_tick_us(ring->now_us, self->startup.is_ready);
     const bool ends_second = self->next_tick_us % US_PER_S < WRITE_EVERY_US;
 
-    /* Of those that may read, these are the clients that are to begin now. */
+    /* The clients that must start a read now. */
     const struct node_set reads = workload_next_reads(&self->workload);
 
-    /* Clients write once no member is starting, and always after READY: while a cluster forms,
-     * nothing is promised.  The tick of READY itself is left to a fault at time 0. */
+    /* Clients write once no member is starting, and always after READY.  There are no guarantees
+     * while a cluster forms.  The tick of READY itself is left free for a fault at time 0. */
     const bool writes =
         self->setup->has_clients && !self->startup.is_switchover_pending &&
         (self->startup.is_ready ? was_ready
@@ -325,8 +319,8 @@ static void tick(struct system *self) {
         if (set_has(reads, id))
             members_send(&self->members, id, "read");
 
-        /* A closed stdout cannot be watched, so its exit is looked for at each tick.  Once a
-         * second, a log that has grown huge is emptied. */
+        /* A closed stdout cannot be polled, so check for the exit at each tick.  Once a second,
+         * truncate logs that have grown too large. */
         self->has_input[id] |= self->host.node[id].process.out < 0;
         if (ends_second && process_trim_log(&self->host.node[id].process))
             log_scanner_trimmed(&self->logs, id);
@@ -351,7 +345,7 @@ static void tick(struct system *self) {
 static void sync_frozen(struct network *ring) {
     struct system *self = system_of(ring);
     /* The pacer is also paused before time begins, which must not freeze the members.
-     * paused_since_ns lets do_pending_work() tell afterwards how long the pause was. */
+     * paused_since_ns lets do_pending_work() measure the pause afterwards. */
     const bool paused = self->base.has_started && self->base.pacer.paused;
     if (paused && self->paused_since_ns == 0)
         self->paused_since_ns = sys_real_ns();
@@ -376,15 +370,14 @@ static int64_t do_pending_work(struct system *self) {
     sync_frozen(&sim->network);
     if (cluster->pacer.paused)
         return 1000 * WRITE_EVERY_US;
-    /* The factors of 1000 here turn microseconds into nanoseconds.  A pause of over a second is
-     * noted. */
+    /* Add a note after a pause of more than a second. */
     if (self->paused_since_ns != 0 && sys_real_ns() - self->paused_since_ns > 1000 * US_PER_S)
         network_note(&self->host.sim.network, NOTE_PLAIN,
                      "the nodes' own clocks kept running meanwhile, so timeouts may have expired");
 
     self->paused_since_ns = 0;
 
-    /* A command of `ringleader exec` may do as much harm as a fault. */
+    /* A command from `ringleader exec` can have the same impact as a fault. */
     while (has_event_space(self) && members_emit_exec(&self->members))
         workload_request_read(&self->workload);
 
@@ -430,9 +423,8 @@ static int64_t do_pending_work(struct system *self) {
     return more || next_us < sim->network.now_us ? 0 : 1000 * (next_us - sim->network.now_us);
 }
 
-/* Does one round of the cluster's thread, and watches two descriptors for each member: its
- * packets and its lines.  They follow the task's own in task->fds.  Returns how long to wait, in
- * nanoseconds. */
+/* Runs one iteration of the cluster's thread, and registers two descriptors per member (packets and
+ * lines) after the task's own in task->fds.  Returns how long to wait, in nanoseconds. */
 static int64_t run_iteration(struct task *task) {
     struct system *self = (struct system *)task->cluster;
     /* fds[0] is the pipe that wakes the task.  The rest are the results of the last sleep, in
@@ -464,9 +456,9 @@ static int64_t run_iteration(struct task *task) {
     return wait_ns;
 }
 
-/* ---- lives ---- */
+/* ---- node lifecycle ---- */
 
-/* Starts the sandbox of a dead node or of CLIENT_EXTERNAL, without the lock. */
+/* Starts the sandbox of a node that is down, or of CLIENT_EXTERNAL.  Call without the lock. */
 static enum err start_member(struct system *self, uint8_t id, struct err_info *info) {
     int packet_fd;
     const enum err err = members_start(&self->members, id, &packet_fd, info);
@@ -475,8 +467,8 @@ static enum err start_member(struct system *self, uint8_t id, struct err_info *i
     return err;
 }
 
-/* Begins the life of a member whose process runs: emits its START `event`, restores the faults of
- * its disk and its cable, and gives it the role "starting". */
+/* Starts a new incarnation of a member whose process is running: emits its START `event`, restores
+ * its disk and cable faults, and sets its role to "starting". */
 static bool on_node_start(struct network *ring, uint8_t id, struct event *event) {
     struct system *self = system_of(ring);
     self->host.node[id].is_init_sent = true; /* it gets no `init` */
@@ -492,7 +484,7 @@ static bool on_node_start(struct network *ring, uint8_t id, struct event *event)
     return true;
 }
 
-/* Ends a member's life, and forgets all about it but the fault of its disk. */
+/* Clears the state of a member that goes down, except its disk fault. */
 static void on_node_stop(struct network *ring, uint8_t id) {
     struct system *self = system_of(ring);
     virtual_network_detach(&self->network, id);
@@ -503,9 +495,8 @@ static void on_node_stop(struct network *ring, uint8_t id) {
     service_sync_nodes(&self->service);
 }
 
-/* Kills the nodes in `targets` as a power cut would: the others get no packet about it.  Unless
- * `kill_running` is set, it kills only those that are shutting down.  Returns those of `targets`
- * that are dead now. */
+/* Kills `targets` like a power failure, so that peers get no FIN or RST.  Unless kill_running is
+ * set, kills only nodes that are shutting down.  Returns the targets that are now down. */
 static struct node_set power_off(struct system *self, struct node_set targets, bool kill_running) {
     struct node_set down = SET_EMPTY;
     if (!cluster_begin_step(&self->base))
@@ -533,8 +524,8 @@ static struct node_set power_off(struct system *self, struct node_set targets, b
     return down;
 }
 
-/* Starts a member that is dead, and whose processes have ended.  False: the cluster cannot go on.
- */
+/* Starts a member that is down and whose processes have exited.  Returns false if the cluster
+ * cannot continue. */
 static bool power_on(struct system *self, uint8_t id) {
     struct network *ring = self->base.network;
     ring->err = host_prepare_disk(&self->host, id, &ring->info);
@@ -549,7 +540,7 @@ static bool power_on(struct system *self, uint8_t id) {
     return true;
 }
 
-/* Carries out the next request for fencing that is due.  It is called without the lock. */
+/* Executes the next due fencing request.  Call without the lock. */
 static void execute_fence_request(struct network *ring) {
     struct system *self = system_of(ring);
     struct fence_request request;
@@ -580,7 +571,7 @@ static void execute_fence_request(struct network *ring) {
     cluster_end_step(&self->base);
 }
 
-/* Starts the sandbox of the application, if that is due.  It is called without the lock. */
+/* Starts the application's sandbox, if that is due.  Call without the lock. */
 static void start_application(struct system *self) {
     struct application *application = &self->startup.application;
     struct network *ring = self->base.network;
@@ -605,7 +596,7 @@ static void start_application(struct system *self) {
     cluster_end_step(&self->base);
 }
 
-/* Starts the nodes that have shut down for an action.  It is called without the lock. */
+/* Restarts the nodes that have shut down for an action.  Call without the lock. */
 static void finish_restarts(struct system *self) {
     if (!cluster_begin_step(&self->base))
         return;
@@ -617,7 +608,6 @@ static void finish_restarts(struct system *self) {
         continue;
 }
 
-/* Does what the cluster's thread has asked its owner for. */
 static void run_owner_tasks(struct network *ring) {
     start_application(system_of(ring));
     if (ring->err == ERR_NONE)
@@ -626,8 +616,8 @@ static void run_owner_tasks(struct network *ring) {
         execute_fence_request(ring);
 }
 
-/* Kills the processes of the nodes in `targets`, and then sends the frames with which their kernels
- * have closed the connections.  A member's network lasts as long as its packet socket is open. */
+/* Kills the processes of `targets`, then forwards the frames with which their kernels close the
+ * connections.  A member's network namespace exists as long as its packet socket is open. */
 static void crash(struct system *self, struct node_set targets) {
     int packet_fds[NODES_MAX];
     if (!cluster_begin_step(&self->base))
@@ -657,8 +647,7 @@ static void crash(struct system *self, struct node_set targets) {
     }
 }
 
-/* Begins the lives of all members at time 0.  It always returns true: there is nothing to wait
- * for. */
+/* Starts all members at time 0.  Always returns true, since there is nothing to wait for. */
 static bool start_all_nodes(struct network *ring) {
     struct system *self = system_of(ring);
     if (!cluster_begin_step(&self->base))
@@ -670,7 +659,7 @@ static bool start_all_nodes(struct network *ring) {
     return true;
 }
 
-/* ---- commands, and the other calls of the ring ---- */
+/* ---- commands and other callbacks ---- */
 
 static void read_leaders_separately(struct system *self) {
     if (!self->setup->has_clients || !cluster_begin_step(&self->base))
@@ -680,9 +669,8 @@ static void read_leaders_separately(struct system *self) {
     cluster_end_step(&self->base);
 }
 
-/* Is called for each command, without the lock.  It kills or revives members.  Any command but a
- * note, a search or a comparison counts as a fault, after which the clients read their numbers
- * back. */
+/* Called for each command, without the lock.  Kills or revives members.  Any command other than a
+ * note, a search or a comparison counts as a fault, after which the clients read back. */
 static void apply_lifecycle_command(struct network *ring, const struct command *command) {
     struct system *self = system_of(ring);
     struct node_set revived = SET_EMPTY;
@@ -690,7 +678,7 @@ static void apply_lifecycle_command(struct network *ring, const struct command *
         (void)power_off(self, command->nodes, true);
     if (command->kind == COMMAND_CRASH)
         crash(self, command->nodes);
-    /* A member that is still shutting down is killed first; one that runs stays as it is. */
+    /* A member that is still shutting down is killed first.  A running member is left alone. */
     if (command->kind == COMMAND_REVIVE)
         revived = power_off(self, command->nodes, false);
 
@@ -740,13 +728,14 @@ static void deliver(struct network *ring, uint8_t id, const struct frame *frame)
     virtual_network_deliver(&system_of(ring)->network, id, frame);
 }
 
-/* Returns those of `among` that keep their own time, which all members of a real system do. */
+/* All members of a real system have their own clock. */
 static struct node_set nodes_with_own_clock(struct network *ring, struct node_set among) {
     (void)ring;
     return among;
 }
 
-/* Adds what holds the cluster up.  Returns true if only clients that fail keep it from starting. */
+/* Appends what the cluster is waiting for.  Returns true if only failing clients keep it from
+ * starting. */
 static bool describe_delay(struct network *ring, struct text *out) {
     struct system *self = system_of(ring);
     if (!cluster_begin_step(&self->base))
@@ -779,7 +768,7 @@ static void close_system(struct network *ring) {
 /* Makes the shared folder and the logs, and starts all members and the thread.  After an error
  * the caller closes the cluster. */
 static enum err open_all(struct system *self, struct err_info *info) {
-    /* This fails only for lack of descriptors, and has then filled in *info. */
+    /* This fails only if descriptors run out, and then fills in *info. */
     if (cluster_init(&self->base, &self->host.sim.network, info) != ERR_NONE)
         return ERR_NO_FD;
 
@@ -806,7 +795,6 @@ static enum err open_all(struct system *self, struct err_info *info) {
     return task_start(&self->base.housekeeper, run_iteration, "the system", info);
 }
 
-/* Returns a new system that has no members and no thread yet, or NULL without memory. */
 static struct system *new_system(const struct trace_header *header,
                                  const struct system_config *config, struct launcher *launcher) {
     struct system *self = calloc(1, sizeof *self);

@@ -1,8 +1,8 @@
-/* A real, unmodified system as the nodes of a ring, in real time.
+/* Runs a real, unmodified system as the nodes of a cluster, in real time.
  *
- * Each member lives in a sandbox (systems/node/member.c).  One thread carries their Ethernet frames
- * over the ring's links, so every fault happens to real packets; only a few of them become events.
- * The same thread collects the members' states and drives their clients.
+ * Each member runs in a sandbox (systems/node/member.c).  One thread forwards their Ethernet frames
+ * over the simulated links, so every fault applies to real packets.  Only a sample of the frames
+ * become events.  The same thread collects the members' states and drives their clients.
  */
 #pragma once
 

@@ -1,4 +1,4 @@
-/* Takes each key, click or paste to where it belongs. */
+/* Routes input to the paste handler, the lesson, the open pages and the key bindings. */
 #include "tui/dispatch.h"
 
 #include <string.h>
@@ -28,29 +28,29 @@
 #include "tui/widgets/keymap.h"
 #include "tui/widgets/page.h"
 
-/* After this much real time without a character a paste is over, even if its end never came.  A
- * busy machine or a slow connection can hold a paste up, and its rest would then act as keys. */
+/* A paste without an end marker ends after this much idle real time.  It is long because a busy
+ * machine or a slow connection can delay a paste, whose remainder would then act as keys. */
 enum { PASTE_TIMEOUT_US = 3000000 };
 
 static bool is_text(int code) {
     return (code >= ' ' && code <= '~') || code == CODE_ENTER || code == CODE_TAB;
 }
 
-/* Returns true if the key is part of a paste, and has dealt with it: the text goes into the line
- * that is being typed, or nowhere.  Pasted text must never act as keys. */
+/* Consumes the key and returns true if it is part of a paste.  Pasted text goes into the open input
+ * line or is dropped; it must never act as keys. */
 static bool consume_paste(struct dashboard *d, int code) {
     static int64_t until_us = TIME_PAST;
-    static bool has_pending_space; /* a line break is waiting to become a blank */
+    static bool has_pending_space; /* a line break is pending, to be typed as a space */
     const bool is_break = code == CODE_ENTER || code == CODE_TAB;
-    /* The terminal sends PASTE_BEGIN and PASTE_END round a paste.  Each character extends
-     * until_us; any other key, such as an arrow, is not part of the paste. */
+    /* The terminal brackets a paste with PASTE_BEGIN and PASTE_END.  Each character extends
+     * until_us; other keys, such as arrows, are not part of the paste. */
     const bool is_pasting = d->real_us < until_us && (is_text(code) || code == CODE_PASTE_END);
     if (code != CODE_PASTE_BEGIN && !is_pasting)
         return false;
 
     until_us = code == CODE_PASTE_END ? TIME_PAST : d->real_us + PASTE_TIMEOUT_US;
 
-    /* Text goes into an open input as one line, which waits for a real Enter. */
+    /* Join the text into one line, which only a typed Enter submits. */
     if (page_on_top(d)->kind != PAGE_INPUT) {
         status_message_error(d, "pasted text is not treated as keys; press : to enter a statement");
     } else if (is_text(code) && !is_break) {
@@ -63,9 +63,9 @@ static bool consume_paste(struct dashboard *d, int code) {
     return true;
 }
 
-/* Offers a key to the lesson, and returns true if its page was waiting for it.  *code then
- * becomes the key that is still to be handled, or CODE_NONE.  Call finish_lesson_key() after
- * handling that. */
+/* Offers a key to the lesson.  Returns true if the lesson's page was waiting for it, and sets *code
+ * to the key still to be handled, or CODE_NONE.  Call finish_lesson_key() after handling that
+ * key. */
 static bool lesson_accept_key(struct dashboard *d, int *code) {
     struct runner_page page;
     if (!dashboard_scenario_step(d, &page) ||
@@ -77,14 +77,14 @@ static bool lesson_accept_key(struct dashboard *d, int *code) {
     /* A plain Enter only turns the page. */
     d->lesson.is_handling_key =
         page.awaits == PAGE_KEY && !text_equal(page.text, code_name(CODE_ENTER).data);
-    if (d->lesson.is_handling_key) /* Enter stands for that key, too */
+    if (d->lesson.is_handling_key) /* Enter also stands for the requested key */
         *code = code_by_name(page.text, strlen(page.text));
 
     return true;
 }
 
-/* Offers a key to the lesson, unless a sheet or dialog is open.  If the reader has left the
- * lesson's track, Enter returns to it.  The result and *code are those of lesson_accept_key(). */
+/* Offers a key to the lesson like lesson_accept_key(), unless a sheet or dialog is open.  If the
+ * user has strayed from the lesson, Enter returns to it. */
 static bool offer_to_lesson(struct dashboard *d, int *code) {
     if (d->overlay_count > 0)
         return false;
@@ -96,26 +96,25 @@ static bool offer_to_lesson(struct dashboard *d, int *code) {
     return true;
 }
 
-/* Finishes a key that the lesson has taken.  If the page had asked for it, the screen that it
- * has led to becomes the one that the lesson expects. */
+/* Finishes a key that the lesson accepted.  If the page requested it, the resulting view becomes
+ * the one that the lesson expects. */
 static void finish_lesson_key(struct dashboard *d) {
     if (d->lesson.is_handling_key)
         lesson_adopt_view(d);
-    ingest_events(d); /* the next key must find the scenario a step further */
+    ingest_events(d); /* advance the scenario before the next key */
     d->lesson.is_handling_key = false;
 }
 
-/* Calls the function of `key` (NULL: none), unless it acts on the cluster and that is not
+/* Calls the handler of `key`, which may be NULL, unless it changes the cluster and that is not
  * allowed. */
 static void call_handler(struct dashboard *d, const struct key *key, int code) {
-    /* The function learns from d->key which of its keys it was. */
+    /* Handlers bound to several keys read d->key. */
     d->key = code;
     if (key != NULL && ((key->flags & KEY_CHANGES_CLUSTER) == 0 || action_prepare(d)))
         key->press(d);
 }
 
-/* Presses `key` (NULL: none) by this code.  If a lesson takes Enter, it may press another key
- * instead. */
+/* Presses `key`, which may be NULL.  A lesson may turn Enter into another key. */
 static void press_key(struct dashboard *d, const struct key *key, int code) {
     const int pressed = code;
     /* On a scenario's last page, Enter begins the next scenario. */
@@ -134,19 +133,19 @@ static void press_key(struct dashboard *d, const struct key *key, int code) {
         finish_lesson_key(d);
 }
 
-/* Handles a click on this cell of the screen.  The open pages get it first, from the top down.
- * If none takes it, it selects a node, goes to a time, or presses a key that is shown there. */
+/* Handles a click on a cell.  The open pages get it first, from the top down; otherwise it selects
+ * a node, seeks to a time, or presses the key shown there. */
 static void click_at(struct dashboard *d, int row, int col) {
-    /* A click on nothing also takes an event one row above or below. */
+    /* Event lines are thin, so also accept a click one row above or below. */
     struct click click = cells_click(d->cells, row, col);
     const int code = (int)click.number;
-    for (int off = -1; off <= 1 && click.target == CLICK_NOTHING; off += 2) { /* lines are thin */
+    for (int off = -1; off <= 1 && click.target == CLICK_NOTHING; off += 2) {
         const struct click near = cells_click(d->cells, row + off, col);
         if (near.target == CLICK_EVENT)
             click = near;
     }
 
-    /* A second run that is shown beside the first (the other world) may have more nodes. */
+    /* The comparison cluster may have more nodes than the main one. */
     if (click.target == CLICK_NODE && click.number >= d->view->nodes) {
         status_message_error(d, "%s exists only in the second cluster",
                              node_name((uint8_t)click.number));
@@ -165,12 +164,12 @@ static void click_at(struct dashboard *d, int row, int col) {
     if (click.target == CLICK_TIME)
         timeline_seek(d, click.number);
 
-    /* While a sheet or dialog is open, only the keys in the footer can be clicked. */
+    /* While a sheet or dialog is open, only the footer's keys are clickable. */
     if (click.target == CLICK_KEY && (d->overlay_count == 0 || row == d->cells->rows - 1))
         press_key(d, keymap_find(d, code), code);
 }
 
-/* Returns whether the key is one for a fault or a repair, and the page on top makes way for it. */
+/* Returns true if `code` is a fault or repair key that closes the top page. */
 static bool passes_through(const struct dashboard *d, int code) {
     const struct page *top = page_on_top(d);
     const struct key *below = keymap_find_on(d, page_full(d), KEYS_PAGE_AND_SHARED, code);
@@ -184,7 +183,7 @@ void dispatch_key(struct dashboard *d, const struct term_key *pressed) {
     const int code = pressed->code;
     REQUIRE(d->selected < d->view->nodes);
 
-    /* A second Enter must not cut the return to a lesson's page short. */
+    /* Ignore Enter while the journal is replayed to return to a lesson's page. */
     if (journal_is_replaying() && code == CODE_ENTER)
         return;
 
@@ -206,11 +205,11 @@ void dispatch_key(struct dashboard *d, const struct term_key *pressed) {
         page_close_overlays(d);
 
     const struct key *key = keymap_find(d, code);
-    /* The last answer stays if the key only redraws the screen. */
+    /* A redraw keeps the status message. */
     if (key == NULL || key->press != key_redraw)
         status_message_clear(d);
 
-    /* A key without a function may belong to the covered full page. */
+    /* An unbound key may belong to the full page underneath. */
     if (code == CODE_MOUSE) {
         click_at(d, pressed->row, pressed->col);
     } else if (key != NULL) {

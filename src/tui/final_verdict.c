@@ -1,7 +1,4 @@
-/* The verdict and the four numbers that the terminal shows after the dashboard is left.
- *
- * They are those of the run up to its present, even if the screen was
- * looking at the past. */
+/* Builds the final verdict.  It covers the whole run, even if the screen was showing the past. */
 #include "tui/final_verdict.h"
 
 #include <stdio.h>
@@ -34,8 +31,8 @@ static bool has_busy_mark(const struct summary *summary) {
     return has_mark;
 }
 
-/* Notes the verdict of one session.  Its name says which run it is and for how long that ran, since
- * the user may have left at any moment.  `label` tells it from another run, or is "". */
+/* Captures one session's verdict.  The heading includes the elapsed time, since the user may quit
+ * at any point.  `label` distinguishes two clusters, or is "". */
 static void capture_session(struct session *session, const char *label) {
     struct text name = text_local(RUN_NAME_BYTES);
     const struct trace_header *header = &session->header;

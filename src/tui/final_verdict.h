@@ -1,4 +1,4 @@
-/* What the terminal shows after the dashboard is left: the verdict and the numbers of its run. */
+/* Prints the run's verdict and metrics after the dashboard exits. */
 #pragma once
 
 #include <stdio.h>
@@ -7,8 +7,8 @@
 
 struct dashboard;
 
-/* Notes the verdict of the run, and of a second cluster beside it.  Call it before
- * the dashboard is closed and its nodes are stopped.  It replaces what was noted before. */
+/* Captures the verdict of the run and of any comparison cluster, replacing an earlier capture.
+ * Call it before the dashboard closes and stops its nodes. */
 void final_verdict_capture(const struct dashboard *d);
-/* Prints what was noted, if anything, and forgets it.  ERR_NO_MEMORY. */
+/* Prints and discards the captured verdict, if any.  May return ERR_NO_MEMORY. */
 enum err final_verdict_print(FILE *out);

@@ -1,4 +1,4 @@
-/* The frame loop: takes events, keys and signals, and draws. */
+/* The main loop: handles events, keys and signals, and draws frames. */
 #include "tui/loop.h"
 
 #include <signal.h>
@@ -38,28 +38,28 @@
 #include "tui/tui_options.h"
 #include "tui/widgets/page.h"
 
-/* Real time. */
+/* Intervals in real time. */
 enum {
-    FRAME_US = 66000,             /* between frames in slow motion, */
-    FRAME_FULL_SPEED_US = 100000, /* and at full speed */
-    FRAME_MIN_US = 33000,         /* a key shows at once, but at most 30 times a second */
-    SCENARIO_US = 10000,          /* a scenario's lines are at most this late */
-    FIRST_READ_US = 300000,       /* a recording is read this long before it is shown */
-    MESSAGE_US = 8000000,         /* an answer stays this long, */
-    ERROR_MESSAGE_US = 4000000,   /* a refusal, which may soon be out of date, */
-    ECHO_US = 1500000,            /* and an echo, which is in the log, too */
+    FRAME_US = 66000,             /* frame interval in slow motion */
+    FRAME_FULL_SPEED_US = 100000, /* frame interval at full speed */
+    FRAME_MIN_US = 33000,         /* limits redraws after keys to 30 per second */
+    SCENARIO_US = 10000,          /* maximum lateness of a scenario's lines */
+    FIRST_READ_US = 300000,       /* time spent loading a recording before it is shown */
+    MESSAGE_US = 8000000,         /* lifetime of a status message */
+    ERROR_MESSAGE_US = 4000000,   /* lifetime of an error message, which may soon be stale */
+    ECHO_US = 1500000,            /* lifetime of a command echo, which is also in the log */
 };
 enum { KEYS_PER_ITERATION = 512 };
 
 static struct {
     bool needs_repaint; /* the terminal was not ready for the last frame */
-    int64_t opening_us; /* see loop_run(); -1 once the recording is there, or after a key */
+    int64_t opening_us; /* see loop_run(); -1 once reached, or after a key */
 } loop;
 
 /* ---- events ----------------------------------------------------------------------------- */
 
-/* Moves the playhead of a trace to where it opens: loop.opening_us, or just before the first
- * violation if that is 0.  While that place is not read yet, opening_us stays for another try. */
+/* Seeks a trace to loop.opening_us, or to just before the first violation if that is 0.  If that
+ * position is not loaded yet, leaves opening_us set for a retry. */
 static void go_to_opening(struct dashboard *d) {
     if (loop.opening_us == 0) {
         if (!playhead_before_violation(d->playhead))
@@ -77,8 +77,8 @@ static void go_to_opening(struct dashboard *d) {
 
 /* ---- keys and signals ------------------------------------------------------------------- */
 
-/* Handles the keys that are waiting.  It reads them all first, because those typed after `q`
- * must not go to the shell.  A terminal that is gone counts as a hang-up. */
+/* Handles pending keys.  Reads them all first, so that keys typed after `q` do not reach the shell.
+ * A lost terminal counts as SIGHUP. */
 static void handle_keys(struct dashboard *d) {
     struct term_key keys[KEYS_PER_ITERATION];
     int count = 0;
@@ -88,7 +88,7 @@ static void handle_keys(struct dashboard *d) {
             dashboard_end_by_signal(d, SIGHUP);
         if (keys[count].code == CODE_NONE || d->should_exit)
             break;
-        /* The user has taken over: do not move the playhead any more. */
+        /* The user has taken over, so stop seeking to the opening position. */
         loop.opening_us = -1;
     }
 
@@ -114,14 +114,14 @@ static void find_size(struct dashboard *d) {
         d->cols = d->script_cols;
 }
 
-/* Draws a frame, and records it if asked to, unless nothing has changed or the last frame was
- * less than FRAME_MIN_US ago. */
+/* Draws and optionally records a frame, unless nothing has changed or the last frame was less than
+ * FRAME_MIN_US ago. */
 static void draw(struct dashboard *d) {
     if ((!d->needs_redraw && !loop.needs_repaint) || d->real_us - d->drawn_us < FRAME_MIN_US)
         return;
 
     find_size(d);
-    /* The second world runs up to the time of the first.  While it lags, more frames are due. */
+    /* Advance the comparison cluster.  Keep redrawing until it has caught up. */
     const bool caught_up = ingest_comparison(d);
     screen_draw(d);
     loop.needs_repaint = !display_draw(d->cells, d->theme);
@@ -132,7 +132,7 @@ static void draw(struct dashboard *d) {
     d->needs_redraw = !caught_up;
 }
 
-/* Returns the real time at which the answer to the last key disappears; TIME_NEVER without one. */
+/* Returns the real time at which the status message expires, or TIME_NEVER if there is none. */
 static int64_t message_expiry_us(const struct dashboard *d) {
     if (d->status_message[0] == '\0')
         return TIME_NEVER;
@@ -141,8 +141,8 @@ static int64_t message_expiry_us(const struct dashboard *d) {
     return d->status_shown_us + (d->status_is_error ? ERROR_MESSAGE_US : MESSAGE_US);
 }
 
-/* Returns how many milliseconds the loop may sleep before something is due.  It is 0 while there
- * is work to do, and -1 (for ever) if nothing is due, so that an idle screen costs nothing. */
+/* Returns the poll timeout in milliseconds: 0 if there is work to do, and -1 if nothing is due, so
+ * that an idle screen uses no CPU. */
 static int wait_ms(const struct dashboard *d) {
     if (d->is_loading || d->is_seeking)
         return 0;
@@ -152,26 +152,26 @@ static int wait_ms(const struct dashboard *d) {
     int64_t due_us = message_expiry_us(d);
     if (d->needs_redraw || loop.needs_repaint)
         due_us = time_min(due_us, d->drawn_us + FRAME_MIN_US);
-    if (d->is_live && !d->has_ended) { /* even paused: events of a step still come */
-        /* The player has lines if a scenario was started, and these must be carried out on time. */
+    if (d->is_live && !d->has_ended) { /* even when paused, since a step produces events */
+        /* A running scenario's lines must be executed on time. */
         const bool has_scenario = !d->is_paused && d->session->runner.count > 0;
         due_us = time_min(due_us, d->polled_us + (has_scenario ? SCENARIO_US : frame_us));
     }
 
     if (d->playhead->is_playing)
         due_us = time_min(due_us, d->playback_us + frame_us);
-    /* A script (--keys) goes on once in each turn, so turns must keep coming. */
+    /* A key script (--keys) advances once per iteration, so keep iterating. */
     if (d->is_scripted)
         due_us = time_min(due_us, d->real_us + FRAME_MIN_US);
     if (due_us == TIME_NEVER)
         return -1;
 
-    /* Round up, so as not to wake before it is due. */
+    /* Round up, to avoid waking early. */
     return (int)((time_max(due_us - d->real_us, 0) + US_PER_MS - 1) / US_PER_MS);
 }
 
-/* Runs one turn of the loop: waits, handles signals, takes events and keys, draws, and lets a
- * script go on. */
+/* Runs one iteration: waits, handles signals, events and keys, draws, and advances the key
+ * script. */
 static void iterate(struct dashboard *d) {
     const bool keys = display_wait(wait_ms(d));
     d->real_us = clock_now_us();
@@ -188,8 +188,7 @@ static void iterate(struct dashboard *d) {
     if (d->should_exit)
         return;
 
-    /* Take new events: from a recording's file, by seeking, or from the running cluster.  A
-     * recording that is read to its end has no more. */
+    /* Get new events from the recording, by seeking, or from the running cluster. */
     if (d->is_loading) {
         ingest_events(d);
         go_to_opening(d);
@@ -206,12 +205,11 @@ static void iterate(struct dashboard *d) {
         handle_keys(d);
     course_update_progress(d);
 
-    /* Clear an answer that has had its time. */
     if (d->real_us >= message_expiry_us(d))
         status_message_clear(d);
     if (!d->should_exit)
         draw(d);
-    /* A script's keys wait until the moment that is sought has been reached. */
+    /* The key script waits until the seek has finished. */
     if (!d->is_seeking)
         script_advance(d);
 }
@@ -228,13 +226,13 @@ static void free_parts(struct dashboard *d) {
 
 bool loop_open(struct dashboard *d, struct session *session, struct next_run *next) {
     const struct tui_options *options = &next->options;
-    /* script_rows is the first of the members that outlive a run. */
+    /* The members from script_rows on persist across runs. */
     memset(d, 0, offsetof(struct dashboard, script_rows));
     memset(&loop, 0, sizeof loop);
     d->session = session;
     d->next = next;
 
-    /* Later runs keep what the user has switched to. */
+    /* Later runs keep the user's current theme. */
     if (next->number == 1) {
         d->theme = options->has_theme ? options->theme : THEME_NEUTRAL;
         if (options->no_color)
@@ -264,7 +262,6 @@ bool loop_open(struct dashboard *d, struct session *session, struct next_run *ne
 
     d->playhead->history.bytes_max =
         options->history_bytes > 0 ? options->history_bytes : HISTORY_BYTES_MAX;
-    /* Send the session's events to the history, and give the engine its speed. */
     playhead_subscribe(d->playhead, session);
     speed_apply(d);
     dashboard_update_view(d);
@@ -283,8 +280,8 @@ void loop_close(struct dashboard *d) {
     free_parts(d);
 }
 
-/* Reads a trace for a moment before it is shown, and goes to at_us.  If that is 0, it goes to
- * just before the first violation, or plays from the start while none has been read. */
+/* Loads a trace for up to FIRST_READ_US, then seeks to at_us.  If at_us is 0, seeks to just before
+ * the first violation, or plays from the start until one is loaded. */
 static void open_trace(struct dashboard *d, int64_t at_us) {
     const int64_t until_us = clock_now_us() + FIRST_READ_US;
     while (d->is_loading && clock_now_us() < until_us)
@@ -292,7 +289,7 @@ static void open_trace(struct dashboard *d, int64_t at_us) {
     loop.opening_us = at_us;
     playhead_seek(d->playhead, 0);
     go_to_opening(d);
-    d->playhead->is_playing = loop.opening_us == 0; /* until something goes wrong */
+    d->playhead->is_playing = loop.opening_us == 0; /* until a violation is loaded */
     dashboard_update_view(d);
 }
 
@@ -307,29 +304,30 @@ int loop_run(struct dashboard *d, int64_t at_us, const char *warning, struct asc
     if (signals_pending() != 0)
         return EXIT_SIGNAL_BASE + signals_pending();
 
-    waiting_disable(); /* from here on the status line tells of long waits */
+    waiting_disable(); /* the status line reports long waits from here on */
     const enum err err = display_open(!d->next->command_line->no_terminal, &info);
     if (err != ERR_NONE)
         return exit_code_report(err, &info);
 
-    dashboard_end_by_signal(d, signals_pending()); /* it came just before the display's handlers */
+    /* May have arrived before the display installed its handlers. */
+    dashboard_end_by_signal(d, signals_pending());
 
     d->ascii |= !display_is_unicode();
     find_size(d);
     d->playback_us = clock_now_us();
     d->real_us = d->playback_us;
     d->status_shown_us = d->playback_us;
-    /* Let the first frame be drawn at once. */
+    /* Allow the first frame immediately. */
     d->drawn_us = d->real_us - FRAME_MIN_US;
     d->cast = cast;
     d->needs_redraw = true;
-    /* Suggest some keys, but only to a person who may act and has no scenario to follow. */
+    /* Suggest keys only in an interactive, writable run without a scenario. */
     d->shows_welcome =
         first && d->is_live && !d->is_readonly && !d->is_scripted && d->session->runner.count == 0;
 
     if (first && *warning != '\0') {
         status_message_error(d, "%s", warning);
-        d->status_shown_us += MESSAGE_US; /* it is unexpected: keep it longer */
+        d->status_shown_us += MESSAGE_US; /* show a warning for longer */
     }
 
     if (d->next->has_comparison && !compare_mode_toggle(d))
@@ -343,7 +341,7 @@ int loop_run(struct dashboard *d, int64_t at_us, const char *warning, struct asc
     /* A signal may have made a write fail before the loop saw it. */
     dashboard_end_by_signal(d, display_take_signals().terminating);
     display_close();
-    /* A script that has failed can say why only now that the terminal is restored. */
+    /* A script error can be printed only after the terminal is restored. */
     script_report(d);
     return d->exit_code;
 }

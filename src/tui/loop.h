@@ -1,4 +1,4 @@
-/* The frame loop, which knows both the model and the pages. */
+/* The dashboard's main loop, which connects the model and the pages. */
 #pragma once
 
 #include <stdbool.h>
@@ -9,11 +9,11 @@
 #include "tui/model/dashboard.h"
 #include "tui/model/next_run.h"
 
-/* A dashboard without a screen yet.  False: no memory. */
+/* Initializes a dashboard without opening the display.  Returns false if out of memory. */
 bool loop_open(struct dashboard *d, struct session *session, struct next_run *next);
-/* Shows it until it is over, and restores the terminal.  A recording opens at at_us (0: just before
- * things go wrong).  `warning` is shown first, unless it is "".  `cast` records it, unless it is
- * NULL.  Returns the exit code; the caller reports a failed session. */
+/* Runs the dashboard until it exits, then restores the terminal.  A recording opens at at_us (0:
+ * just before the first violation).  Shows `warning` first unless it is "".  Records to `cast`
+ * unless it is NULL.  Returns the exit code; the caller reports a failed session. */
 int loop_run(struct dashboard *d, int64_t at_us, const char *warning, struct asciicast *cast);
-/* Frees the history and the second world.  The session stays the caller's. */
+/* Frees the history and the comparison cluster.  The caller still owns the session. */
 void loop_close(struct dashboard *d);

@@ -1,4 +1,4 @@
-/* What the help and the man page say about the dashboard. */
+/* Generates the dashboard's part of the help and the man page. */
 #include "tui/reference.h"
 
 #include "runtime/io/manual.h"

@@ -1,10 +1,11 @@
-/* Scripts of keys (--keys FILE): keys from a file, with waits for what the screen shows.
+/* Parses and executes key scripts (--keys FILE), which press keys and wait for text on the screen.
  *
  *     # kill the leader and see the next one
  *     wait "A leads"
  *     key K
  *     wait "B leads" 5s
- *     screen after.txt */
+ *     screen after.txt
+ */
 #include "tui/script.h"
 
 #include <errno.h>
@@ -41,11 +42,11 @@ static const char *const statements[KINDS] = {
     [SCREEN] = "screen", [RESIZE] = "resize",     [TIMEOUT] = "timeout", [QUIT] = "quit",
 };
 
-/* The lines are read twice: to check them all, and then one by one as they are played. */
+/* The script is parsed twice: once to validate it, then line by line as it runs. */
 static struct {
     const char *path;
     const char *at, *end; /* the lines that are still to be read */
-    uint32_t line;        /* the one read last */
+    uint32_t line;        /* number of the last line read */
     int64_t timeout_us;   /* for the waits that follow */
     struct reader in;
     struct err_info failure; /* "" unless a step has failed */
@@ -55,12 +56,12 @@ static struct {
 static struct script_step {
     int kind;
     uint32_t column;
-    int row, col;           /* of a click; the size of `resize` */
-    int64_t us, timeout_us; /* to let pass; real time after which it fails */
+    int row, col;           /* position of a click, or the size for `resize` */
+    int64_t us, timeout_us; /* duration of `sleep` or `pass`; real-time limit of the step */
     char text[TEXT_BYTES_MAX];
-    int keys, pressed; /* of `codes` */
+    int keys, pressed; /* number of `codes`, and how many have been pressed */
     bool is_running;
-    int64_t real_us, cluster_us; /* when it began */
+    int64_t real_us, cluster_us; /* start times */
 } step;
 static int codes[SCRIPT_BYTES_MAX / 2]; /* a key's name and a blank are at least two bytes */
 
@@ -73,7 +74,7 @@ static bool read_keys(struct reader *in) {
         const char *word = "";
         const size_t length = reader_any_word(in, &word);
         const int code = code_by_name(word, length);
-        if (code == CODE_NONE) { /* ask for each name, so that the error lists them */
+        if (code == CODE_NONE) { /* try every name, so that the error lists them */
             *in = before;
             for (int i = 0; i < CODE_NAME_COUNT; i++)
                 reader_word(in, code_names[i].name);
@@ -85,11 +86,12 @@ static bool read_keys(struct reader *in) {
     return true;
 }
 
-/* Reads a quoted text into step.text.  If `bare` is set, the rest of the line will do as well. */
+/* Reads quoted text into step.text.  If `bare` is set, also accepts the unquoted rest of the
+ * line. */
 static bool read_text(struct reader *in, bool bare) {
     if (reader_quoted(in, step.text, sizeof step.text))
         return true;
-    /* in->failed tells a malformed quoted text, which is an error, from one without quotes. */
+    /* in->failed distinguishes malformed quoting from no quoting. */
     return (!in->failed && bare && reader_rest_of_line(in, step.text, sizeof step.text)) ||
            reader_fail(in);
 }
@@ -151,7 +153,8 @@ static bool read_size(struct reader *in) {
     return reader_fail_with(in, "expected COLUMNSxROWS, 1x1 to 320x110, or own");
 }
 
-/* Reads one statement into `step`.  Rows and columns count from 1 in the file, and from 0 there. */
+/* Reads one statement into `step`.  Rows and columns are 1-based in the file and 0-based in
+ * `step`. */
 static bool read_statement(struct reader *in) {
     int64_t row = 0, col = 0;
     /* Try each statement's word in turn; if none matches, `kind` ends as KINDS. */
@@ -194,15 +197,15 @@ static bool read_statement(struct reader *in) {
     }
 }
 
-/* Reads the next statement of the script into `step`, skipping empty lines.  Returns false at
- * the end of the script, or at a mistake; then script.in has failed. */
+/* Reads the next statement into `step`, skipping empty lines.  Returns false at the end of the
+ * script, or on an error, which sets script.in.failed. */
 static bool read_step(void) {
     struct reader *in = &script.in;
     while (script.at < script.end) {
         size_t length;
         const char *line = text_next_line(&script.at, script.end, &length);
         script.line++;
-        /* The language has no names of nodes, so their number does not matter. */
+        /* Scripts never name nodes, so any node count will do. */
         reader_init(in, line, length, NODES_MAX);
         if (in->failed)
             return false;
@@ -213,7 +216,6 @@ static bool read_step(void) {
     return false;
 }
 
-/* Makes these bytes the script, to be read from its first line. */
 static void rewind_script(const char *bytes, size_t length) {
     script.at = bytes;
     script.end = bytes + length;
@@ -224,7 +226,7 @@ static void rewind_script(const char *bytes, size_t length) {
 
 uint32_t script_parse(const char *bytes, size_t length, bool has_terminal,
                       struct statement_error *error) {
-    /* setup_read() stops at SCRIPT_BYTES_MAX, so a file of that length may have been cut off. */
+    /* setup_read() stops at SCRIPT_BYTES_MAX, so a file of that length may be truncated. */
     if (length >= SCRIPT_BYTES_MAX) {
         *error = (struct statement_error){ .column = 1 };
         text_format(error->message, sizeof error->message, "the file is larger than %d bytes",
@@ -268,7 +270,7 @@ int script_load(const char *path, bool has_terminal, char bytes[SCRIPT_BYTES_MAX
     return line != 0 ? EXIT_USAGE : EXIT_PASS;
 }
 
-/* ---- playing ---- */
+/* ---- execution ---- */
 
 /* Returns whether a row of the screen contains the text, and stores where it first begins. */
 static bool find_on_screen(const struct cells *cells, const char *text, struct term_key *where) {
@@ -295,14 +297,14 @@ static bool write_screen(struct dashboard *d, const char *path) {
         screenshot_write(d->cells, SCREENSHOT_TEXT, d->theme, stdout);
         (void)fflush(stdout);
         output_record_error(stdout);
-        d->should_exit = ferror(stdout) != 0; /* output_end() says why */
+        d->should_exit = ferror(stdout) != 0; /* output_end() reports the error */
         return true;
     }
 
     enum screenshot_format format = SCREENSHOT_TEXT;
     /* An unknown extension leaves the format as it is. */
     screenshot_format(path, &format);
-    /* A script may be hostile: the file must be new, below the working directory, and not reached
+    /* The script is untrusted: the file must be new, below the working directory, and not reached
      * through a link. */
     FILE *file = output_create(path, true, &script.failure);
     if (file != NULL)
@@ -311,9 +313,9 @@ static bool write_screen(struct dashboard *d, const char *path) {
     return output_close_created(file, path, &script.failure);
 }
 
-/* Tries the current step, and returns whether it, or one key of it, is done.  real_us and
- * cluster_us have passed since it began.  A step that fails sets script.failure.  Steps that
- * look at the screen first wait until that is up to date. */
+/* Tries the current step, and returns true if it, or one of its keys, is done.  real_us and
+ * cluster_us are the times since it began.  A failing step sets script.failure.  Steps that read
+ * the screen wait until it is up to date. */
 static bool try_step(struct dashboard *d, int64_t real_us, int64_t cluster_us) {
     struct term_key key = { CODE_NONE, step.row, step.col };
     switch (step.kind) {
@@ -341,7 +343,7 @@ static bool try_step(struct dashboard *d, int64_t real_us, int64_t cluster_us) {
         if (cluster_us >= step.us)
             return true;
         if ((real_us - step.timeout_us) / 20 < step.us)
-            return false; /* it may just run slowly: allow for a twentieth of real time */
+            return false; /* allow the cluster to run 20 times slower than real time */
         err_info_set(&script.failure, "the cluster's clock did not move on by %s (is it stopped?)",
                      short_duration(step.us).data);
         return false;
@@ -369,13 +371,14 @@ static bool try_step(struct dashboard *d, int64_t real_us, int64_t cluster_us) {
 }
 
 void script_advance(struct dashboard *d) {
-    /* The limit lets the frame loop draw and take signals during a long run of keys. */
+    /* The limit lets the main loop draw and handle signals during a long run of keys. */
     for (int i = 0; i < STEPS_PER_ITERATION && d->is_scripted && !d->should_exit; i++) {
-        /* A recording has no present; there the time that passes is that of the playback. */
+        /* A recording has no present, so use the playback time. */
         const int64_t cluster_us = d->is_live ? d->present_us : d->playhead->t_us;
         if (!step.is_running && !read_step()) {
             d->is_scripted = false;
-            d->should_exit = !display_has_terminal(); /* no key would ever come */
+            /* Without a terminal, no more keys can arrive. */
+            d->should_exit = !display_has_terminal();
             return;
         }
 
@@ -395,8 +398,8 @@ void script_advance(struct dashboard *d) {
     if (script.failure.text[0] == '\0')
         return;
 
-    d->should_exit = true; /* script_report() says why */
-    /* A file that cannot be written is the machine's fault; a wait in vain is a failed test. */
+    d->should_exit = true; /* script_report() prints the error */
+    /* A write error is a system error; a timed-out wait is a test failure. */
     d->exit_code = step.kind == SCREEN ? EXIT_ENVIRONMENT : EXIT_VIOLATED;
 }
 

@@ -1,4 +1,4 @@
-/* Scripts of keys (--keys FILE). */
+/* Key scripts (--keys FILE). */
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -11,14 +11,14 @@
 
 enum { SCRIPT_BYTES_MAX = 1 << 18 };
 
-/* Checks the text (borrowed) and makes it the script.  Returns 0, or the first wrong line.  With a
- * terminal, the screen cannot be written to stdout. */
+/* Validates `bytes`, which are borrowed, and makes them the current script.  Returns 0, or the
+ * number of the first invalid line.  With a terminal, `screen -` is an error. */
 uint32_t script_parse(const char *bytes, size_t length, bool has_terminal,
                       struct statement_error *error);
-/* Reads the script from a file, or from stdin (-), into `bytes`, which must last while it plays.
- * Prints errors on stderr and returns the exit code. */
+/* Reads a script from a file or stdin (-) into `bytes`, which must outlive its execution.  Prints
+ * errors on stderr and returns the exit code. */
 int script_load(const char *path, bool has_terminal, char bytes[SCRIPT_BYTES_MAX]);
-/* Plays as far as it can go now.  A failure ends the dashboard. */
+/* Executes the steps that are ready.  A failure ends the dashboard. */
 void script_advance(struct dashboard *d);
-/* Prints why the script has failed, if it has.  Call it once the terminal is restored. */
+/* Prints the script's failure, if any.  Call it after the terminal is restored. */
 void script_report(const struct dashboard *d);

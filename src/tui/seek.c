@@ -1,4 +1,4 @@
-/* Simulates a run as fast as possible up to the time of --at, or back to the page of a lesson. */
+/* Fast-forwards a simulation. */
 #include "tui/seek.h"
 
 #include "runtime/session/engine.h"
@@ -13,8 +13,8 @@
 #include "tui/widgets/page.h"
 
 enum {
-    SLICE_US = 100000, /* a key waits at most this long, */
-    SLICE_STEPS = 200, /* or for this many steps where real time stands still */
+    SLICE_US = 100000, /* maximum delay of a key */
+    SLICE_STEPS = 200, /* the same limit in steps, for when real time is simulated */
 };
 
 static void open_view(struct dashboard *d) {
@@ -37,7 +37,7 @@ void seek_stop(struct dashboard *d) {
     open_view(d);
 }
 
-/* Simulates a part of the way.  Returns false once there is nothing left to simulate. */
+/* Simulates one step.  Returns false when the target is reached. */
 static bool advance(struct dashboard *d) {
     const bool replays = journal_is_replaying();
     int64_t to_us = replays ? d->present_us : d->next->command_line->at_us;

@@ -1,13 +1,13 @@
-/* Simulates a run as fast as possible up to the time of --at, or back to the page of a lesson. */
+/* Fast-forwards a simulation to the time of --at, or to a lesson's checkpoint. */
 #pragma once
 
 #include "tui/model/dashboard.h"
 
-/* Takes the first events of a run.  In the first run it also sets out for the time of --at, and
- * opens the page of --view once that is reached.  After an experiment in a lesson it starts to
- * replay the journal. */
+/* Consumes a run's first events.  In the first run, starts seeking to --at and opens the page of
+ * --view on arrival.  After a lesson experiment, starts replaying the journal. */
 void seek_begin(struct dashboard *d);
-/* Goes on for one turn of the loop, so that keys are still answered.  Requires d->seeking. */
+/* Seeks for one iteration of the main loop, so that keys stay responsive.  Requires
+ * d->is_seeking. */
 void seek_continue(struct dashboard *d);
-/* Ends the seeking where it is, with the clock stopped. */
+/* Stops seeking at the current time, with the clock stopped. */
 void seek_stop(struct dashboard *d);

@@ -1,4 +1,4 @@
-/* What the dashboard shows where a subject does not say otherwise. */
+/* Defaults for the subject's dashboard hooks. */
 #include "tui/subject_tui.h"
 
 #include "core/base/node.h"
@@ -18,8 +18,8 @@ const char *subject_phrase(const struct subject *subject, enum tui_phrase phrase
     return custom != NULL ? custom : defaults[phrase];
 }
 
-/* Returns whether a running node is cut off from every working leader, or reports that it knows
- * none.  A node that still believes in a dead leader is leaderless, too. */
+/* Returns true if a running node reaches no working leader, or reports that it knows none.  That
+ * includes a node that still follows a leader that is down. */
 static bool is_leaderless(const struct state *state, uint8_t node, int64_t now_us) {
     if (!set_has(state_running(state), node))
         return false;

@@ -1,4 +1,4 @@
-/* From the options of the dashboard to one run after another on the screen. */
+/* Opens the dashboard's sessions and outputs, and shows one run after another. */
 #include "tui/tui_main.h"
 
 #include <stdio.h>
@@ -49,8 +49,8 @@ static bool reads_stdin(const struct tui_options *options) {
            (text_equal(options->sources[0], "-") || text_equal(options->sources[0], "/dev/stdin"));
 }
 
-/* Reports that `stream` ("stdin" or "stdout") is not a terminal, says what to run instead, and
- * returns the exit code.  A file that cannot be read is reported instead, as the more important
+/* Reports that `stream` ("stdin" or "stdout") is not a terminal, suggests an alternative, and
+ * returns the exit code.  An unreadable input file is reported instead, as the more important
  * error. */
 static int reject_without_terminal(const struct tui_options *options, const char *stream) {
     struct trace_source source;
@@ -85,9 +85,8 @@ static int reject_without_terminal(const struct tui_options *options, const char
     return exit_code_report(ERR_NO_TERMINAL, &info);
 }
 
-/* Checks that the second world of --beside can be opened next to the run with the header
- * `first`, and returns an exit code.  Only the first run needs this: a later one reports it on
- * the screen. */
+/* Checks that the cluster of --beside can be opened next to the run with header `first`, and
+ * returns an exit code.  Only for the first run; later runs report errors on the screen. */
 static int check_comparison(const struct trace_header *first) {
     struct err_info error;
     if (next.number > 1 || next.command_line->compare == NULL)
@@ -96,7 +95,7 @@ static int check_comparison(const struct trace_header *first) {
         return setup_usage_error(
             "--beside: this cluster cannot be simulated; see ringleader run --with");
 
-    /* Open it once only to see whether that works; the dashboard opens its own. */
+    /* A trial only; the dashboard opens its own. */
     struct comparison *trial = comparison_open(first, &next.comparison, &error);
     if (trial == NULL)
         return setup_usage_error("--beside: %s", error.text);
@@ -105,8 +104,8 @@ static int check_comparison(const struct trace_header *first) {
     return EXIT_PASS;
 }
 
-/* Opens the files of --trace and --record, and returns an exit code.  It creates neither unless
- * both may be written.  The asciicast is opened only once, and goes on through all runs. */
+/* Opens the files of --trace and --record, and returns an exit code.  Creates neither unless both
+ * may be written.  One asciicast spans all runs. */
 static int open_outputs(const struct tui_options *options, struct asciicast *cast) {
     const char *trace = options->trace;
     const char *record = cast->file == NULL ? options->record : NULL;
@@ -136,7 +135,7 @@ static int open_outputs(const struct tui_options *options, struct asciicast *cas
     return cast->file != NULL ? EXIT_PASS : exit_code_report(ERR_WRITE, &info);
 }
 
-/* Is the scenario, which may be NULL, part of the course, or does it wait for a reader? */
+/* Returns true if the scenario, which may be NULL, is part of the course or waits for the user. */
 static bool is_lesson(const struct scenario *scenario) {
     if (scenario == NULL)
         return false;
@@ -154,8 +153,8 @@ static bool is_lesson(const struct scenario *scenario) {
     return false;
 }
 
-/* Does the session end with a verdict and its exit code?  Lessons and free play do not, because
- * they invite the user to break things. */
+/* Returns true if the session ends with a verdict and its exit code.  Lessons and interactive use
+ * do not, because they invite the user to break things. */
 static bool has_verdict(void) {
     const struct scenario *scenario = session.scenario;
     if (is_lesson(scenario))
@@ -171,7 +170,7 @@ static bool has_verdict(void) {
  * shown first, unless it is "".  Returns an exit code. */
 static int show_session(const char *warning, struct asciicast *cast) {
     const struct tui_options *options = &next.options;
-    /* The pipe on stdin brings the recording, so stdin is replaced by the terminal for the keys. */
+    /* The recording arrives on stdin, so read keys from the terminal instead. */
     if (reads_stdin(options) && !options->no_terminal)
         display_reopen_stdin(); /* the recording has its own descriptor by now */
     int code = check_comparison(&session.header);
@@ -185,8 +184,8 @@ static int show_session(const char *warning, struct asciicast *cast) {
 
     code = loop_run(&dashboard, options->at_us, warning, cast->file != NULL ? cast : NULL);
     session_count_unreached(&session);
-    /* A script without a terminal prints only the screens that it asks for.  After an error of
-     * the terminal or the script, a PASS would contradict the exit code. */
+    /* A script without a terminal prints only the screens that it requests.  After a terminal or
+     * script error, a PASS would contradict the exit code. */
     const bool has_error = code != EXIT_PASS && code <= EXIT_SIGNAL_BASE;
     if (!options->no_terminal && !has_error && has_verdict())
         final_verdict_capture(&dashboard);
@@ -195,8 +194,8 @@ static int show_session(const char *warning, struct asciicast *cast) {
     return code;
 }
 
-/* Opens the run that `next` describes, with this scenario (NULL: none), shows it and closes it.
- * By then `next` may describe another run.  Returns an exit code. */
+/* Opens, shows and closes the run that `next` describes; `scenario` may be NULL.  Afterwards `next`
+ * may describe another run.  Returns an exit code. */
 static int show_run(const struct scenario *scenario, const char *warning, struct asciicast *cast) {
     const struct tui_options *command_line = next.command_line;
     const bool replay = command_line->is_replay;
@@ -207,12 +206,12 @@ static int show_run(const struct scenario *scenario, const char *warning, struct
                                                   .clock = CLOCK_PACED,
                                                   .interactive = true };
     diagnostics_print(&next.diagnostics); /* only warnings are left */
-    /* Whatever is running must be cleaned up, so signals are noted rather than fatal. */
+    /* Catch signals, so that running nodes are cleaned up. */
     if (!replay)
         signals_install();
 
-    /* Without a terminal only threads need real time.  clock_set_manual() lets time
-     * pass only by waiting, so that every machine draws the same frames. */
+    /* Without a terminal, only threads need real time.  Simulate it otherwise, so that every
+     * machine draws the same frames. */
     if (command_line->no_terminal && (replay || next.header.engine == ENGINE_SIM))
         clock_set_manual();
     if (session_open(&session, &open_options) != ERR_NONE)
@@ -225,12 +224,11 @@ static int show_run(const struct scenario *scenario, const char *warning, struct
     if (shown != EXIT_PASS)
         return shown;
 
-    /* What was left unplayed is no failure. */
+    /* Scenario lines that were never reached are not a failure. */
     return has_verdict() ? exit_code_worse(closed, session.monitor.verdict.exit) : closed;
 }
 
-/* Reads the script of keys into `script`, and shows one run after another.  Returns an exit code.
- */
+/* Loads the key script into `script`, and shows one run after another.  Returns an exit code. */
 static int show_runs(const struct tui_options *options, char script[SCRIPT_BYTES_MAX],
                      struct asciicast *cast) {
     const char *keys = options->keys;
@@ -239,7 +237,7 @@ static int show_runs(const struct tui_options *options, char script[SCRIPT_BYTES
     struct tui_options with_config = *options;
     char warning[STATUS_MESSAGE_BYTES] = "";
     if (keys == NULL)
-        config_read(&with_config, warning); /* a script must always do the same */
+        config_read(&with_config, warning); /* scripts ignore the config, to be reproducible */
     progress_read(&with_config);
 
     if (code == EXIT_PASS)
@@ -262,8 +260,7 @@ static int show_runs(const struct tui_options *options, char script[SCRIPT_BYTES
     if (code != EXIT_USAGE && code != EXIT_ENVIRONMENT && final_verdict_print(stdout) != ERR_NONE)
         code = exit_code_worse(code, exit_code_report(ERR_NO_MEMORY, NULL));
 
-    /* After a failure of the environment, such as a failed write, a second error is not
-     * reported. */
+    /* After a system error, such as a failed write, do not report a second one. */
     if (cast->file != NULL && code != EXIT_ENVIRONMENT) {
         struct err_info info = { "" };
         const enum err err = output_close(cast->file, options->record, &info);

@@ -1,4 +1,4 @@
-/* Where the program ends and the page begins: functions of src/web/browser/system.js. */
+/* The interface to the web page: functions imported from src/web/browser/system.js. */
 #pragma once
 
 #include <stdbool.h>
@@ -7,7 +7,7 @@
 #include "runtime/io/writer.h"
 #include "tui/model/dashboard.h"
 
-/* Ends a sentence about what a page cannot do. */
+/* Appended to messages about features that the browser version does not have. */
 #define NATIVE_BUILD_ADVICE "for that, get ringleader's source and type `make run`"
 
 #ifdef __wasm__
@@ -16,32 +16,34 @@
 #define JS_IMPORT(name)
 #endif
 
-/* Returns when a key is there, or after so long; -1: for ever.  Meanwhile the program is unwound
- * (--asyncify in web.mk), so no caller of this may be reached through a pointer. */
+/* Waits up to `ms` (-1: no limit) for a key.  The stack is unwound meanwhile (--asyncify in
+ * web.mk), so no caller may be reached through a function pointer. */
 JS_IMPORT("wait") void page_wait(int ms);
-/* Takes the next key: its name (code_names, or "Click"), with a NUL.  False: none is there. */
+/* Reads the NUL-terminated name of the next key (code_names, or "Click").  Returns false if there
+ * is none. */
 JS_IMPORT("key") bool page_key(char *name, size_t bytes, int *row, int *col);
-/* Gives the size of the screen, in cells. */
+/* Gets the size of the screen, in cells. */
 JS_IMPORT("size") void page_size(int *rows, int *cols);
-/* what: "light", "contrast", "forced" (colours), "calm" (reduced motion) or "touch". */
+/* Queries a user preference: "light", "contrast", "forced" (colours), "calm" (reduced motion) or
+ * "touch". */
 JS_IMPORT("prefers") bool page_prefers(const char *preference, size_t length);
-/* Has the page shown the last frame? */
+/* Returns true if the page has shown the last frame. */
 JS_IMPORT("ready") bool page_is_ready(void);
-/* json: see frame_write() in web_display.c. */
+/* Sends a frame; see frame_write() in web_display.c. */
 JS_IMPORT("frame") void page_frame(const char *json, size_t length);
 
-/* ---- parts of a frame (web_controls.c) */
+/* ---- parts of a frame (web_controls.c) ---- */
 
-/* "buttons": always four [KEY, WORD, USEFUL], each kind of thing in a place of its own;
- * "asked": the place of the button that a lesson waits for, or -1;
- * "quiz": the buttons are the answers to a question;
- * "course": the KEY for it, or "" while there is none;
- * "begun": a lesson of the course is done;
- * "more": all that is of use now, [[KEY...], WORD, HELP, OWN], where OWN says that the key belongs
- * to a view or dialog that the user has opened.  A KEY is a name of code_name(). */
+/* Writes these members of a frame, in which a KEY is a name from code_name():
+ *     "buttons"  four [KEY, LABEL, IS_ENABLED], in fixed positions by function
+ *     "asked"    the index of the button that a lesson waits for, or -1
+ *     "quiz"     the buttons are the choices of a question
+ *     "course"   the KEY that opens the course, or ""
+ *     "begun"    a lesson of the course has been completed
+ *     "more"     all useful keys, as [[KEY...], LABEL, HELP, IS_LOCAL], where IS_LOCAL
+ *                means that the key belongs to an open view or dialog */
 void buttons_write(struct dashboard *d, struct writer *json);
 
-/* "says": sentences about the current state.  A screen reader speaks the new ones, so none of them
- * changes with time alone.  The description of the page is renewed only if `was_key_pressed` says
- * that a key was pressed since the last frame. */
+/* Writes "says": sentences about the current state.  A screen reader announces the new ones, so
+ * none changes with time alone.  The page's description is updated only after a key press. */
 void screen_reader_write(const struct dashboard *d, bool was_key_pressed, struct writer *json);

@@ -1,4 +1,4 @@
-/* What the browser has besides the screen: buttons, and text for screen readers.  Both are
+/* The browser's controls besides the screen: buttons, and text for screen readers.  Both are
  * written into the JSON of each frame. */
 #include <string.h>
 
@@ -36,15 +36,16 @@
 
 /* ---- buttons, in place of the footer --------------------------------------------------------- */
 
-/* The tables of keys say what a key does and when it is useful; this only places its button. */
+/* The key tables define what a key does and when it is useful; this file only positions its
+ * button. */
 enum { BUTTON_COUNT = 4 };
 
-/* Of the rows for a page and a place, the first useful one is shown; else the last, in grey.
- * A page without rows here gets its first keys.  The last place is Esc, unless a row takes it. */
+/* Of the rows for a page and slot, the first useful one is shown, or else the last, disabled.  A
+ * page without rows gets its first keys.  The last slot defaults to Esc. */
 static const struct button {
     const struct page *page;
     int slot, code;
-    const char *label; /* NULL: the key's own */
+    const char *label; /* NULL: the key's own label */
 } buttons[] = {
     { &main_page, 0, '.', NULL },
     { &main_page, 0, ' ', NULL },
@@ -100,9 +101,8 @@ static bool deserves_button(const struct dashboard *d, int code) {
     return true;
 }
 
-/* Returns the button for a key code, labelled `label`, or with the key's own word if that is
- * NULL.  A key has a row in the keymap for each word that it may be called, and the useful one
- * counts. */
+/* Returns the button for a key code, with `label`, or the key's own if that is NULL.  A key has one
+ * keymap row for each of its labels, and the useful row is chosen. */
 static struct shown_button button_for(const struct dashboard *d, int code, const char *label) {
     /* Rows with the same label are the same key. */
     const struct key *keys[KEYS_MAX], *key = keymap_find(d, code);
@@ -123,7 +123,7 @@ static struct shown_button button_for(const struct dashboard *d, int code, const
     return (struct shown_button){ code, label, useful && deserves_button(d, code) };
 }
 
-/* Chooses the button in each place for the page on top, by the rules at the table `buttons`. */
+/* Chooses the button in each slot for the top page, according to the table `buttons`. */
 static void place_buttons(const struct dashboard *d, struct shown_button shown[BUTTON_COUNT]) {
     const struct page *page = page_on_top(d);
     bool placed = false;
@@ -150,8 +150,8 @@ static void place_buttons(const struct dashboard *d, struct shown_button shown[B
         shown[BUTTON_COUNT - 1] = button_for(d, CODE_ESC, NULL);
 }
 
-/* Returns the button of the useful key whose word begins what a lesson asks for, as r for
- * "revive A".  Its code is CODE_NONE if there is no such key. */
+/* Returns the button of the useful key whose label starts a lesson's request, such as r for "revive
+ * A".  Its code is CODE_NONE if there is no such key. */
 static struct shown_button button_for_request(const struct dashboard *d, const char *request) {
     const struct key *keys[KEYS_MAX];
     const int count = keymap_of_page(d->page_set, page_on_top(d), keys);
@@ -165,16 +165,16 @@ static struct shown_button button_for_request(const struct dashboard *d, const c
     return (struct shown_button){ CODE_NONE, "", false };
 }
 
-/* Gives the button for what a page asks of the reader its place, and returns that.  It takes the
- * place of the button with the same key or the same verb, or else the first.  If the page asks
- * for nothing but Enter, or for a command that has no key, that is the last button already. */
+/* Places the button for a lesson's request, and returns its slot.  It replaces the button with the
+ * same key or verb, or else the first.  A request for Enter, or for a command without a key, uses
+ * the existing last button. */
 static int place_request(const struct dashboard *d, const struct runner_page *page,
                          struct shown_button shown[BUTTON_COUNT]) {
     static char label[STATUS_MESSAGE_BYTES];
     struct text name = text_init(label, sizeof label);
     lesson_pane_name_button(d, page, &name);
 
-    /* Enter carries out any command that is asked for.  Who has a keyboard learns its key. */
+    /* Enter executes any requested command, but keyboard users are shown its key. */
     struct shown_button requested = { CODE_ENTER, label, true };
     if (page->awaits == PAGE_KEY)
         requested.code = code_by_name(page->text, strlen(page->text));
@@ -195,14 +195,14 @@ static int place_request(const struct dashboard *d, const struct runner_page *pa
     return slot;
 }
 
-/* What a lesson has made of the buttons. */
+/* The role of the buttons in a lesson. */
 struct lesson_buttons {
-    int requested; /* the place of the button that it waits for, or -1 */
-    bool is_quiz;  /* they are the answers to its question */
+    int requested; /* slot of the button that the lesson waits for, or -1 */
+    bool is_quiz;  /* the buttons are the choices of a question */
 };
 
-/* Changes the buttons while a lesson is shown: the last one continues it, another does what it
- * asks for, and a question has only a button for each answer. */
+/* Adapts the buttons to a lesson: the last one continues it, another performs its request, and a
+ * question has one button per choice. */
 static struct lesson_buttons follow_lesson(const struct dashboard *d,
                                            struct shown_button shown[BUTTON_COUNT]) {
     struct runner_page page;
@@ -230,9 +230,8 @@ static struct lesson_buttons follow_lesson(const struct dashboard *d,
     return (struct lesson_buttons){ .requested = -1, .is_quiz = true };
 }
 
-/* Returns whether a key is in the list behind the "more" button.  That has the keys that are
- * useful now, except those without a description, those that need a keyboard or have another
- * control. */
+/* Returns whether a key is listed under the "more" button: it must be useful now, have a
+ * description, and neither need a keyboard nor have another control. */
 static bool is_listed(const struct dashboard *d, const struct key *key) {
     if (key->footer_text == NULL && key->help == NULL)
         return false;
@@ -310,8 +309,8 @@ void buttons_write(struct dashboard *d, struct writer *json) {
 
 enum { SPEECH_BYTES = 4096 };
 
-/* Appends the text in the screen's rows from `from` up to, but not including, `to`.  Each
- * stretch of blanks, box drawing or blocks (U+2500 to U+259F) becomes one blank. */
+/* Appends the text of the screen rows [from, to).  Each run of blanks, box drawing or blocks
+ * (U+2500 to U+259F) becomes one blank. */
 static void add_rows(const struct cells *cells, int from, int to, struct text *out) {
     bool gap = false;
     for (int at = from * cells->cols; at < to * cells->cols; at++) {
@@ -352,8 +351,8 @@ static void describe_node(const struct dashboard *d, uint8_t node, struct text *
     text_add(out, ". ");
 }
 
-/* Appends what a screen reader should say about the page on top after a key was pressed: the
- * page's own description, the selected node, or the text of the rows that the page fills. */
+/* Appends the screen reader's text for the top page: the page's own description, the selected node,
+ * or the text of the page's rows. */
 static void describe_opened(const struct dashboard *d, struct text *out) {
     const struct page *page = page_on_top(d);
     struct layout layout;
@@ -364,8 +363,8 @@ static void describe_opened(const struct dashboard *d, struct text *out) {
     if (search_is_open_on(d, &menu_page))
         page = &menu_page;
 
-    /* A dialog and the space-time diagram are spoken by the rows from the line for messages
-     * down, the help by all above the timeline. */
+    /* For a dialog and the space-time diagram, read the rows from the message line down; for the
+     * help, all rows above the timeline. */
     if (page->describe_for_screen_reader != NULL) {
         page->describe_for_screen_reader(d, out);
     } else if (page->kind == PAGE_DIALOG || page == &space_time_page) {
@@ -386,9 +385,8 @@ static void describe_opened(const struct dashboard *d, struct text *out) {
     }
 }
 
-/* Writes each step of an incident's story as a string that begins with `prefix`.  A candidate's
- * further tries are left out: their sentence changes all the time, and would be spoken each time.
- */
+/* Writes each step of an incident as a string that starts with `prefix`.  A candidate's retries are
+ * omitted, since their text changes constantly and would be announced each time. */
 static void write_incident(const struct incident *incident, const char *prefix,
                            struct writer *json) {
     for (int i = 0; i < incident->count; i++) {
@@ -402,8 +400,8 @@ static void write_incident(const struct incident *incident, const char *prefix,
     }
 }
 
-/* Writes the page of the lesson, if one is shown, as strings to be spoken: a remark, its text
- * with any answers to choose from, and what the user has to do. */
+/* Writes the current lesson page, if any, for the screen reader: a note, the text with any choices,
+ * and the requested action. */
 static void write_lesson(const struct dashboard *d, struct writer *json) {
     struct runner_page page;
     struct text text = text_local(SPEECH_BYTES), request = text_local(STATUS_MESSAGE_BYTES);
@@ -432,7 +430,7 @@ void screen_reader_write(const struct dashboard *d, bool was_key_pressed, struct
     }
 
     writer_begin(json, "says", '[');
-    /* An echo only repeats the command, which the story tells, too. */
+    /* An echo only repeats the command, which the incident already includes. */
     writer_put(json, NULL, d->status_is_echo ? "" : touch_hint(d->status_message).data);
     writer_put(json, NULL, page_on_top(d) == &main_page ? "" : page_on_top(d)->title);
     writer_put(json, NULL, opened);

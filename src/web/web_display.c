@@ -1,7 +1,7 @@
-/* The web page as the dashboard's display, in place of tui/terminal.
+/* The dashboard's display in a web page, replacing tui/terminal.
  *
- * The screen is sent as a frame of JSON, in which each row is cut into slices that are drawn as
- * one. */
+ * The screen is sent as a JSON frame, with each row split into slices that are drawn as a unit.
+ */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -46,9 +46,10 @@ static bool is_foreign(const struct cells *cells, int row, int col) {
 }
 
 /* Returns whether the cell at `col` belongs to the slice that begins at column `first`.  A slice
- * has one look, and is clickable either everywhere or nowhere.  A glyph that a font may lack
- * stands alone, so that it cannot push its neighbours aside, unless it is a repeated stroke.
- * Foreign words stay together, so that the browser can join and order their letters. */
+ * has one style, and is either clickable throughout or not at all.  A glyph that may be missing
+ * from the font gets its own slice, so that it cannot displace its neighbours, unless it is a
+ * repeated stroke.  Foreign text stays together, so that the browser can join and order its
+ * letters. */
 static bool continues_slice(const struct cells *cells, int row, int first, int col) {
     const struct cell *head = &cells->cell[row][first], *cell = &cells->cell[row][col];
     if (cell->rune == RUNE_RIGHT_HALF)
@@ -90,16 +91,19 @@ static int write_slice(struct writer *json, const struct cells *cells, int row, 
 }
 
 /* Writes the screen to `out` as one JSON object, with these members:
- *   lines     the rows, each a list of slices [TEXT, LOOK, FLAGS, COLUMNS]; a slice is ASCII, one
- *             character repeated, or foreign text.  FLAGS: 1 a click does something there.  COLUMNS
- *             is only given for foreign text
- *   looks     by LOOK, [INK, PAPER, ATTRIBUTES] with 0xRRGGBB and THEME_BOLD and the like; and
- *   keyLook   the LOOK of keys; and
- *   strokes   {CHARACTER: [WIDTH, PATH]} of screenshot_stroke(); all three only if
- * `is_theme_changed` timeline  its row, or -1 typing    a line is typed wrong     what is wrong
- * with it scrolls   the wheel has a meaning lesson    a page of a lesson is shown and what
- * buttons_write() and screen_reader_write() add.  `was_key_pressed` says that a key was pressed
- * since the last frame, and `is_theme_changed` that the theme has changed. */
+ *     lines     the rows, each a list of slices [TEXT, STYLE, FLAGS, COLUMNS]; a slice is
+ *               ASCII, one character repeated, or foreign text.  FLAGS is 1 if clickable.
+ *               COLUMNS is present only for foreign text
+ *     looks     by STYLE, [FOREGROUND, BACKGROUND, ATTRIBUTES], as 0xRRGGBB and THEME_* bits
+ *     keyLook   the STYLE of keys
+ *     strokes   {CHARACTER: [WIDTH, PATH]} from screenshot_stroke()
+ *     timeline  its row, or -1
+ *     typing    a line is being edited
+ *     wrong     the error in that line
+ *     scrolls   the mouse wheel has an effect
+ *     lesson    a lesson page is shown
+ * "looks", "keyLook" and "strokes" are sent only if the theme has changed.  buttons_write() and
+ * screen_reader_write() add further members. */
 static void frame_write(struct dashboard *d, bool was_key_pressed, bool is_theme_changed,
                         FILE *out) {
     const struct cells *cells = d->cells;
@@ -121,7 +125,7 @@ static void frame_write(struct dashboard *d, bool was_key_pressed, bool is_theme
     if (is_theme_changed) {
         writer_begin(&json, "looks", '[');
 
-        /* Each style has two looks: the even one as it is, the odd one reversed. */
+        /* Each style has two entries: the even one is normal, the odd one reversed. */
         for (int i = 0; i < 2 * STYLE_COUNT; i++) {
             const struct theme_attrs style = theme_attrs(d->theme, DEPTH_256, (enum style)(i / 2));
             writer_begin(&json, NULL, '[');
@@ -221,8 +225,8 @@ static uint32_t mix(uint32_t hash, uint32_t value) {
     return (hash ^ value) * 16777619u;
 }
 
-/* Returns the hash with what a view shows at now_us mixed in: how far its story has come, and
- * each node's status, term, vote and leader. */
+/* Mixes a view at now_us into the hash: the progress of its incident, and each node's status, term,
+ * vote and leader. */
 static uint32_t mix_view(uint32_t hash, const struct view *view, int64_t now_us) {
     struct incident incident = view->incident;
     incident_on_time(&incident, view->state, now_us);
@@ -237,10 +241,10 @@ static uint32_t mix_view(uint32_t hash, const struct view *view, int64_t now_us)
     return hash;
 }
 
-/* A hash that changes with every event but the passing of time and heartbeats. */
+/* Returns a hash that changes with every event except heartbeats and the passing of time. */
 static uint32_t content_hash(const struct dashboard *d) {
     uint32_t hash = mix((uint32_t)d->session->runner.index, (uint32_t)d->session->runner.page);
-    /* The answer's length stands in for its text: a change that is missed only delays a frame. */
+    /* The status message's length stands in for its text: a missed change only delays a frame. */
     hash = mix(mix(hash, (uint32_t)strlen(d->status_message)), dashboard_time_is_stopped(d));
     hash = mix_view(hash, d->view, d->now_us);
     if (d->comparison == NULL)
@@ -251,17 +255,16 @@ static uint32_t content_hash(const struct dashboard *d) {
 }
 
 bool display_draw(const struct cells *cells, enum theme theme) {
-    /* If the user prefers reduced motion, frames in which things only move are skipped, but for one
-     * every REDUCED_MOTION_FRAME_US. */
+    /* With reduced motion, frames that only animate are skipped, except for one every
+     * REDUCED_MOTION_FRAME_US. */
 
-    /* What the last frame had.  THEME_COUNT is no theme, so the first frame sends the looks. */
+    /* State of the last frame sent.  THEME_COUNT forces the first frame to include the styles. */
     static struct sent {
         enum theme theme;
         uint32_t content;
         int64_t real_us;
     } sent = { .theme = THEME_COUNT };
-    /* A frame needs more than the cells, so this takes the program's one dashboard, whose cells
-     * they must be. */
+    /* A frame needs more than the cells, so use the global dashboard, which must own them. */
     struct dashboard *d = tui_dashboard();
     REQUIRE(cells == d->cells);
 

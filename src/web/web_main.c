@@ -1,4 +1,4 @@
-/* ringleader in a page: the dashboard and `run`, on the simulator. */
+/* The browser version's main(): the dashboard and `run`, on the simulator. */
 #include <stdio.h>
 
 #include "cli/options.h"
@@ -18,19 +18,19 @@
 #include "tui/tui_main.h"
 #include "tui/tui_options.h"
 
-/* A page shows the dashboard; its tests compare the traces of `run` with the native ones. */
+/* The page shows the dashboard; `run` lets tests compare its traces with the native ones. */
 static const struct subcommand *const commands[] = { &cmd_dashboard, &cmd_run, &cmd_course, NULL };
 
 static const struct subject *const subjects[] = { COMMON_SUBJECTS };
 
-/* Is called when an assertion has failed: prints `text`, and how to report the bug. */
+/* Prints a failed assertion, and how to report the bug. */
 static void on_require_failed(const char *text) {
     print(stderr, "ringleader " VERSION ": this is a bug; please report it with the link: %s\n",
           text);
 }
 
-/* Runs the command in argv, and returns its exit code.  It refuses what the browser's build
- * lacks, and makes the simulator the default engine, since there are no threads. */
+/* Runs the command in argv, and returns its exit code.  Rejects features that the browser build
+ * does not have, and defaults to the simulator, since there are no threads. */
 int main(int argc, char **argv) {
     struct options options;
     struct err_info info = { "" };

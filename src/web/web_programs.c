@@ -1,4 +1,4 @@
-/* What a page has in place of processes: JavaScript functions that answer at once
+/* The browser's replacement for processes: synchronous JavaScript functions
  * (src/web/browser/nodes.js). */
 #include <stdlib.h>
 #include <string.h>
@@ -18,9 +18,9 @@
 
 #pragma clang diagnostic ignored "-Wunused-parameter"
 
-/* Its number, from 1. */
+/* Starts a program and returns its number, from 1. */
 JS_IMPORT("program_start") int page_program_start(void);
-/* The bytes of its answer, which page_program_read() then fetches. */
+/* Sends a line and returns the size of the response, which page_program_read() then fetches. */
 JS_IMPORT("program_tell") size_t page_program_write(int program, const char *line, size_t length);
 JS_IMPORT("program_hear") void page_program_read(char *out, size_t bytes);
 JS_IMPORT("program_end") void page_program_end(int program);
@@ -136,7 +136,7 @@ enum process_read_result process_read_line(struct process *self, const char **li
 }
 
 bool process_write_line(struct process *self, const char *line, size_t length) {
-    /* The answer comes at once, and is appended to self->output. */
+    /* The response is synchronous, and is appended to self->output. */
     struct buffer *output = &self->output;
     if (self->pid == 0)
         return true;

@@ -1,4 +1,4 @@
-/* What a page has in place of the operating system (threads/sys.h): a clock, and no more. */
+/* The browser's replacement for the operating system (threads/sys.h), which has only a clock. */
 #include <errno.h>
 #include <poll.h>
 #include <time.h>
@@ -12,7 +12,7 @@
 
 /* ---- the clock ---- */
 
-/* Nothing can arrive during a wait, so waits return at once and only add to the clock. */
+/* Nothing can arrive during a wait, so waits return immediately and only advance the clock. */
 static int64_t waited_ns;
 
 int64_t sys_now_ns(void) {
@@ -30,8 +30,7 @@ int64_t sys_wall_clock_us(void) {
 }
 
 bool sys_poll(struct pollfd *fds, unsigned count, int64_t timeout_ns) {
-    /* Stands in for poll(): nothing is ever ready, and the timeout passes at once on the clock of
-     * sys_real_ns(). */
+    /* Nothing is ever ready; the timeout just advances sys_real_ns(). */
     for (unsigned i = 0; i < count; i++)
         fds[i].revents = 0;
     if (timeout_ns > 0)
@@ -43,7 +42,7 @@ void clock_set_manual(void) {
     /* Only --no-terminal needs a manual clock. */
 }
 
-/* ---- what a page refuses ---- */
+/* ---- unsupported features ---- */
 
 const char *sys_threads_unavailable_reason(void) {
     return "the browser version has no threads; " NATIVE_BUILD_ADVICE;
@@ -70,7 +69,7 @@ void sys_close(int *fd) {
 }
 
 bool sys_read_file(const char *path, char *out, size_t bytes) {
-    /* It is asked only for the files of /proc and /sys. */
+    /* Callers only read files in /proc and /sys. */
     out[0] = '\0';
     return false;
 }

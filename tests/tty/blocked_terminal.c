@@ -1,6 +1,6 @@
-/* Goal: a terminal that takes no bytes (a connection that hangs, a window that was stopped) holds
- * nothing else up.  Method: nobody reads from it, and the trace tells what happens meanwhile.
- * That the screen is right afterwards is seen by painted.sh. */
+/* Tests that a terminal that accepts no output (a hung connection, a stopped window) blocks nothing
+ * else.  The test stops reading and checks the trace.  painted.sh checks that the screen is correct
+ * afterwards. */
 #include <fcntl.h>
 #include <signal.h>
 #include <stdlib.h>
@@ -29,7 +29,7 @@ static void start_and_block(const char *how) {
     const char *const args[] = { "-n", "10", "--trace", path, NULL };
     pty_start(&pty, &(struct pty_options){ .rows = 100, .cols = 300 }, args);
     ok(pty_wait_ready(&pty), "%s: started", how);
-    for (int i = 0; i < 20; i++) { /* whole frames fill whatever lies between */
+    for (int i = 0; i < 20; i++) { /* full redraws fill all buffers */
         press("\014");
         usleep(POLL_US);
     }

@@ -1,5 +1,5 @@
-/* Goal: a terminal that goes away ends the program instead of making it spin.
- * Method: the master is closed, with and without HUP, in every mode. */
+/* Tests that the program exits instead of spinning when its terminal disappears.  The master is
+ * closed in every mode, with and without SIGHUP. */
 #include <signal.h>
 #include <sys/wait.h>
 

@@ -1,5 +1,5 @@
-/* Goal: the config file counts for a person only, and a mistake in it is shown.  Method: a
- * terminal, and a home of our own. */
+/* Tests that the config file applies only to interactive use, and that errors in it are shown.
+ * Uses a terminal and a temporary home folder. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

@@ -1,5 +1,5 @@
-/* Goal: curses draws, so a terminal gets the sequences that its terminfo names and no others.
- * Method: the bytes that were written are looked at. */
+/* Tests that a terminal receives only the escape sequences in its terminfo entry, by inspecting the
+ * output bytes. */
 #include <string.h>
 #include <sys/resource.h>
 #include <sys/wait.h>
@@ -15,7 +15,7 @@ static void quit(const char *label) {
     ok(status == 0, "%s: q ends it with 0 (%#x)", label, (unsigned)status);
 }
 
-/* A VT52 is older than ECMA-48: it has ESC Y ROW COLUMN, and no sequence that begins with ESC [. */
+/* A VT52 predates ECMA-48: it uses ESC Y ROW COLUMN, and no sequence begins with ESC [. */
 static void a_vt52_gets_its_own_sequences(void) {
     pty_start(&pty, &(struct pty_options){ .term = "vt52", .locale = "C" }, plain);
     ok(pty_wait_for(&pty, 0, "ringleader") && pty_shows(&pty, "leads"), "vt52: shows who leads");
@@ -37,7 +37,7 @@ static void delays_are_not_written_as_text(void) {
     pty_close(&pty);
 }
 
-/* The terminal may have given the text another width than curses has. */
+/* The terminal and curses may disagree about the width of the text. */
 static void the_cursor_is_placed_again_after_foreign_text(void) {
     const char *const args[] = {
         "--engine", "sim", "--", "python3", "tests/data/speaks-many-languages.py", NULL
@@ -63,7 +63,7 @@ static void the_palette_is_not_changed(void) {
     pty_close(&pty);
 }
 
-/* Curses writes frames to a file, and would not tell that one was cut. */
+/* Curses writes frames to a file, and would not report a truncated frame. */
 static void a_small_file_size_limit_is_rejected(void) {
     struct rlimit saved;
     getrlimit(RLIMIT_FSIZE, &saved);

@@ -1,6 +1,5 @@
-/* Goal: every environment either works or is refused with exit 4 and advice, and
- * what it asks for (no colour, ASCII) is kept to.  Method: a matrix; the bytes that
- * were written are looked at. */
+/* Tests a matrix of environments.  Each must either work or be rejected with exit code 4 and
+ * advice, and requests for no colour or ASCII must be honoured. */
 #include <stdio.h>
 #include <string.h>
 #include <sys/wait.h>
@@ -35,7 +34,7 @@ static bool is_beyond_ascii(unsigned char byte) {
     return byte >= 0x80;
 }
 
-/* SGR with a colour: 30-37, 38, 40-47, 48, 90-107 as one of its numbers. */
+/* Counts SGR sequences with a colour parameter: 30-38, 40-48 or 90-107. */
 static int count_colours(void) {
     int count = 0;
     for (const char *at = pty.output; (at = strstr(at, "\033[")) != NULL; at += 2) {
@@ -57,7 +56,7 @@ struct appearance {
     int colours, beyond_ascii;
 };
 
-/* Runs it for a moment, an election and a kill included. */
+/* Runs the dashboard briefly, through an election and a kill. */
 static struct appearance assert_works(const struct pty_options *setting, const char *const *args,
                                       const char *label) {
     pty_start(&pty, setting, args);
@@ -79,12 +78,12 @@ static struct appearance assert_works(const struct pty_options *setting, const c
 }
 
 static void terminal_types(void) {
-    /* appearances() has xterm-256color. */
+    /* appearances() covers xterm-256color. */
     static const char *const known[] = { "vt100", "linux", "xterm", "screen", "tmux-256color" };
     for (size_t i = 0; i < sizeof known / sizeof known[0]; i++) {
         char label[60];
         snprintf(label, sizeof label, "TERM=%s", known[i]);
-        /* for the Linux console curses loads the mouse library gpm, which leaks */
+        /* On the Linux console curses loads the mouse library gpm, which leaks. */
         const struct pty_options setting = { .term = known[i],
                                              .extra = strcmp(known[i], "linux") == 0
                                                           ? "ASAN_OPTIONS=detect_leaks=0"

@@ -1,5 +1,5 @@
-/* Goal: after the dashboard is left, the terminal shows the verdict and the numbers of a scenario,
- * and nothing after a lesson or free play. */
+/* Tests that quitting the dashboard prints the verdict and metrics of a scenario, but nothing after
+ * a lesson or a run without a scenario. */
 #include <string.h>
 #include <sys/wait.h>
 #include <stdio.h>
@@ -17,7 +17,7 @@ static bool has_at(const char *const *args) {
 /* Opens the dashboard with these arguments, waits until it shows `ready`, and quits. */
 static void open_and_quit(const char *const *args, const char *ready, int exit_code) {
     pty_start(&pty, &(struct pty_options){ .rows = 40, .cols = 120 }, args);
-    /* Any key, also that of pty_shows(), would stop it on the way to the moment of --at. */
+    /* Any key, including the one that pty_shows() sends, would stop it before the time of --at. */
     if (has_at(args))
         ok(pty_wait_for(&pty, 0, "STOPPED"), "it gets to that moment");
     ok(pty_shows(&pty, ready), "the dashboard shows `%s`", ready);

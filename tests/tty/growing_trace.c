@@ -1,5 +1,5 @@
-/* Goal: a recording that is still being written can be watched: where it ends for now, playing
- * waits for more.  Method: a pipe that is fed in two parts. */
+/* Tests that a trace can be viewed while it is still being written: playback waits at its current
+ * end.  The trace is fed through a pipe in two parts. */
 #include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,6 +1,6 @@
-/* Goal: Ctrl-Z gives the terminal back and fg takes it again, with the size it has
- * then, and the cluster does not notice.  Method: a small shell with job control
- * of our own, since a session leader cannot be stopped. */
+/* Tests that Ctrl-Z restores the terminal, that `fg` resumes at the current terminal size, and that
+ * the cluster is unaffected.  Uses a minimal shell with job control, because a session leader
+ * cannot be stopped. */
 #include <signal.h>
 #include <stdlib.h>
 #include <sys/wait.h>
@@ -10,7 +10,8 @@
 
 static struct pty pty;
 
-/* Waits until the output behind `from` addresses row 30, in any of the ways that curses has. */
+/* Waits until the output after `from` moves the cursor to row 30, by any sequence that curses
+ * uses. */
 static bool reaches_row_30(size_t from) {
     for (int waited_ms = 0; waited_ms < PTY_TIMEOUT_MS; waited_ms += 100) {
         pty_read_for(&pty, 100);
@@ -51,7 +52,7 @@ int main(void) {
     ok(fd >= 0 && pty_wait_ready(&pty), "started under job control");
     ok(pty_wait_for(&pty, 0, "leads"), "a leader is elected");
     stop_and_continue("Ctrl-Z", "\032");
-    /* stopped for longer than any vote timeout: real time that did not exist */
+    /* Stop for longer than any vote timeout.  This time must not count as cluster time. */
     pty_type(&pty, "\032");
     ok(pty_wait_stopped(&pty), "stopped for a long time");
     pty_read_for(&pty, 4000);

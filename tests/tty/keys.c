@@ -1,5 +1,5 @@
-/* Goal: keys are what they look like on the wire, at once, and a still screen
- * costs nothing.  Method: sequences whole and slow, and counting bytes. */
+/* Tests that key sequences are decoded promptly, whether they arrive whole or slowly, and that an
+ * unchanged screen produces no output. */
 #include <string.h>
 #include <sys/wait.h>
 
@@ -7,8 +7,8 @@
 
 static struct pty pty;
 
-/* The screen shows this in answer to the keys.  Only what changed is written, so a
- * whole frame is asked for. */
+/* Checks that the screen shows `text` after `keys`.  Requests a full redraw, because only changes
+ * are written. */
 static void shows(const char *keys, const char *text, const char *claim) {
     pty_type(&pty, keys);
     pty_read_for(&pty, 150);
@@ -33,7 +33,7 @@ static void escape_leaves_and_arrows_are_arrows(void) {
     shows("\033[<64;10;10M\033[<64;10;10M\033[<64;10;10M", "The four numbers", "and up");
     pty_type(&pty, "\033");
     pty_read_for(&pty, 200);
-    /* a press of the mouse, SGR coding, far outside: harmless */
+    /* An SGR mouse press far outside the screen must be harmless. */
     pty_type(&pty, "\033[<0;5000;5000M\033[<0;5000;5000m\033[<0;1;1M\033[<0;1;1m");
     pty_read_for(&pty, 200);
     ok(pty_is_alive(&pty), "a click outside the screen is harmless");
@@ -49,9 +49,9 @@ static void escape_leaves_and_arrows_are_arrows(void) {
     pty_close(&pty);
 }
 
-/* Bytes that come more than ESCDELAY apart are separate keys, and a crowded machine may hold this
- * test up for longer than the usual 25 ms.  So the program is told to wait for a minute.  The gaps
- * are longer than 25 ms, so that the test also fails if ESCDELAY is ignored. */
+/* Bytes that arrive more than ESCDELAY apart are separate keys, and a busy machine may delay this
+ * test by more than the default 25 ms.  ESCDELAY is therefore set to a minute.  The gaps exceed 25
+ * ms, so the test also fails if ESCDELAY is ignored. */
 static void a_slow_escape_sequence_is_one_key(const char *sequence) {
     const char *const args[] = { "-n", "3", NULL };
     pty_start(&pty, &(struct pty_options){ .extra = "ESCDELAY=60000" }, args);

@@ -1,5 +1,5 @@
-/* Goal: a lesson can be done by somebody who does what it says.  Method: the first one, on a real
- * terminal and real threads; each key is pressed when the panel asks for it. */
+/* Tests that the first lesson can be completed by following its instructions, on a real terminal
+ * and real threads.  Each key is pressed when the panel asks for it. */
 #include "tty/lib_pty.h"
 
 static struct pty pty;
@@ -9,7 +9,7 @@ static void when(const char *instruction, const char *keys) {
     pty_type(&pty, keys);
 }
 
-/* No page is turned before it is done. */
+/* Waits for the page to complete before sending the keys. */
 static void after(const char *page, const char *keys) {
     ok(pty_shows(&pty, page), "it says: %s", page);
     when("Enter to continue", keys);
@@ -27,12 +27,12 @@ int main(void) {
     when("Enter to continue", "\r");
     when("what do you think?", "3");
     when("your turn: kill leader", "K");
-    after("you were right", "\r"); /* once the others have elected one */
+    after("you were right", "\r"); /* after the other nodes have elected a leader */
     after("Nobody told B and C", "\r");
     when("Enter begins lesson 2", "\r");
     when("Leaders are numbered", "L");
     ok(pty_shows(&pty, "✓ first-election"), "the lesson is done");
-    when("▸ terms", "qq"); /* and the next is not, though it was begun */
+    when("▸ terms", "qq"); /* the next lesson was started but is not done */
     const int status = pty_end(&pty);
     ok(status == 0, "q leaves with 0 (%#x)", (unsigned)status);
     ok(pty_modes_restored(&pty), "the terminal is as it was");

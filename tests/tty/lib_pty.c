@@ -1,3 +1,4 @@
+/* The pseudo-terminal harness.  See lib_pty.h. */
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
@@ -87,7 +88,8 @@ static void exec_program(const struct pty_options *setting, const char *const *a
     _exit(CANNOT_START);
 }
 
-/* A shell no larger than job control needs: 's' and 'e' + status go out, 'c' comes in. */
+/* A minimal shell for job control.  It reports 's' (stopped) and 'e' + status (exited), and accepts
+ * 'c' (continue). */
 static void exec_shell(const struct pty_options *setting, const char *const *args, int out,
                        int in) {
     signal(SIGTTOU, SIG_IGN);
@@ -160,7 +162,7 @@ void pty_start(struct pty *self, const struct pty_options *setting, const char *
     self->to_shell = orders[1];
 }
 
-/* ---- talking --------------------------------------------------------------------------- */
+/* ---- input and output ---- */
 
 static int64_t now_ms(void) {
     struct timespec now;
@@ -168,7 +170,7 @@ static int64_t now_ms(void) {
     return (int64_t)now.tv_sec * 1000 + now.tv_nsec / 1000000;
 }
 
-/* Reads once, waiting up to ms.  False: nothing more will come. */
+/* Reads once, waiting up to `ms`.  Returns false at the end of the output. */
 static bool read_some(struct pty *self, int ms) {
     if (self->master < 0)
         return false;
@@ -199,7 +201,7 @@ void pty_read_for(struct pty *self, int ms) {
             return;
     }
 
-    /* On a busy machine the time can be over before we have had a turn. */
+    /* On a busy machine the time may expire before this process is scheduled. */
     struct pollfd waiting = { .fd = self->master, .events = POLLIN };
     while (poll(&waiting, 1, 0) > 0 && read_some(self, 0))
         continue;
@@ -267,7 +269,7 @@ bool pty_shows(struct pty *self, const char *text) {
     return false;
 }
 
-/* ---- the end ------------------------------------------------------------------------------ */
+/* ---- termination ---- */
 
 bool pty_is_alive(struct pty *self) {
     siginfo_t info = { 0 };

@@ -1,5 +1,5 @@
-/* Goal: on a terminal the model checker says how far it is, within the width, and ^C keeps what it
- * knows. Method: searches that reach no end, read until they say it, then ^C. */
+/* Tests that the model checker's progress line fits the terminal, and that ^C keeps the partial
+ * results.  Each test starts an endless search, waits for the progress line and sends ^C. */
 #include <string.h>
 #include <sys/wait.h>
 
@@ -15,7 +15,7 @@ static int interrupt(void) {
     return status != -1 && WIFEXITED(status) ? WEXITSTATUS(status) : -1;
 }
 
-/* Of the lines that are written over. */
+/* Returns the width of the widest progress line. */
 static long widest_line(void) {
     long widest = 0;
     for (const char *end = pty.output; (end = strstr(end + 1, "\033[J")) != NULL;) {

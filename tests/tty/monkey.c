@@ -1,11 +1,11 @@
 /* threads: it runs under ThreadSanitizer, too. */
-/* Goal: no keys, in whatever order, make the dashboard crash, hang, leak or leave the
- * terminal raw.  Method: random ones from a seed: every code of the table of keys,
- * statements and nonsense at the prompt, pastes, clicks, resizes; on a real terminal with
- * both engines.  (tests/unit/tui/screen.c does the same without one: fast, and the same at
- * every run.)
+/* Tests that no key sequence makes the dashboard crash, hang, leak or leave the terminal in raw
+ * mode.  Sends seeded random input to a real terminal, with both engines: every bound key, valid
+ * and invalid statements, pastes, clicks and resizes.  tests/unit/tui/screen.c is the fast,
+ * deterministic variant without a terminal.
  *
- * MONKEY_KEYS=N: so many keys in each run (800); MONKEY_SEED=S. */
+ * MONKEY_KEYS sets the number of keys per run (default 800), and MONKEY_SEED the seed.
+ */
 #include <dirent.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -32,7 +32,7 @@ static unsigned pick(unsigned below) {
     return (unsigned)(random_state >> 33) % below;
 }
 
-/* Every code of every page but those that quit. */
+/* Collects the key codes of all pages, except those that quit. */
 static void collect_codes(void) {
     for (const struct page *const *page = dashboard_pages.pages; *page != NULL; page++) {
         const struct key *keys[KEYS_MAX];
@@ -49,7 +49,7 @@ static void collect_codes(void) {
     }
 }
 
-/* What a person might type after the colon, and what nobody would. */
+/* Plausible and implausible input for the prompt. */
 static const char *const lines[] = {
     "kill A",
     "kill leader",
@@ -157,7 +157,7 @@ static void paste(void) {
     pty_type(&pty, lines[pick(LINE_COUNT)]);
     pty_type(&pty, pick(3) == 0 ? "\n\n" : "");
     if (pick(5) != 0)
-        pty_type(&pty, "\033[201~"); /* or its end never comes */
+        pty_type(&pty, "\033[201~"); /* otherwise the paste never ends */
 }
 
 static void one_key(void) {
@@ -179,13 +179,14 @@ static void one_key(void) {
     } else if (kind < 99) {
         pty_resize(&pty, 1 + (int)pick(60), 1 + (int)pick(200));
     } else {
-        pty_type(&pty, "\033[1;5A\033[99~\300\200\377"); /* nothing that means anything */
+        pty_type(&pty, "\033[1;5A\033[99~\300\200\377"); /* invalid sequences */
     }
     if (pick(3) == 0)
         pty_read_for(&pty, 1 + (int)pick(3));
 }
 
-/* Out of every dialog, back to the present, at a size where its name is shown. */
+/* Closes all dialogs, returns to the present, and checks that the program's name is drawn at a
+ * normal size. */
 static bool is_responsive(void) {
     pty_resize(&pty, 24, 200);
     for (int i = 0; i < 4; i++) {
@@ -193,7 +194,7 @@ static bool is_responsive(void) {
         pty_type(&pty, "\033");
     }
     pty_read_for(&pty, 500);
-    pty_type(&pty, "\033[201~"); /* a paste may still lack its end */
+    pty_type(&pty, "\033[201~"); /* end any unfinished paste */
     const size_t from = pty.length;
     pty_type(&pty, "\014");
     return pty_wait_for(&pty, from, "ringleader") && pty_is_alive(&pty);
@@ -205,14 +206,14 @@ static bool start(const char *engine, const char *nodes) {
     return pty_wait_ready(&pty);
 }
 
-/* Random keys may make a run fail, or leave it open.  A sanitizer also exits with 1. */
+/* Random keys may make a run fail or be inconclusive.  A sanitizer also exits with 1. */
 static bool is_verdict(int status) {
     return (status == 0 || status == W_EXITCODE(1, 0) || status == W_EXITCODE(3, 0)) &&
            !pty_has(&pty, 0, "Sanitizer") && !pty_has(&pty, 0, "runtime error");
 }
 
-/* The word "quit" of the footer was clicked at, or a word with a q was typed where there was no
- * prompt: then it has ended well.  It may still be about to. */
+/* A click on "quit" in the footer, or a q typed outside the prompt, is a clean exit.  The exit may
+ * still be in progress. */
 static bool exited_cleanly(void) {
     const int status = pty_end(&pty);
     const bool well = is_verdict(status) && pty_modes_restored(&pty);
@@ -228,7 +229,7 @@ static void on_a_terminal(const char *engine, const char *nodes, int keys) {
     while (good && pressed < keys) {
         for (int i = 0; i < ROUND && pty_is_alive(&pty); i++, pressed++)
             one_key();
-        /* It may be far behind, as when ten programs start. */
+        /* The dashboard may lag far behind, for example while ten programs start. */
         bool responsive = is_responsive();
         if (!responsive && pty_is_alive(&pty))
             responsive = is_responsive();
@@ -251,14 +252,14 @@ static void on_a_terminal(const char *engine, const char *nodes, int keys) {
     pty_close(&pty);
 }
 
-/* ---- all of it ---------------------------------------------------------------------------- */
+/* ---- main ---- */
 
 static uint64_t number_from(const char *name, uint64_t fallback) {
     const char *given = getenv(name);
     return given != NULL && given[0] != '\0' ? strtoull(given, NULL, 0) : fallback;
 }
 
-/* What is saved is saved in a folder of our own. */
+/* Changes to a temporary folder, which receives any saved files. */
 static void enter(char *work, char *root, size_t bytes) {
     char program[2200];
     const char *given = getenv("RINGLEADER");

@@ -1,7 +1,5 @@
-/* Goal: what the program writes is whole: no sequence is broken off by another, on any kind of
- * terminal.  Method: a small screen and many frames (whatever buffer lies on the way fills again
- * and again), read by the rules of ECMA-48.
- */
+/* Tests that no escape sequence is interrupted by another, on any type of terminal.  Many frames on
+ * a small screen repeatedly fill every buffer, and the output is parsed according to ECMA-48. */
 #include <sys/wait.h>
 
 #include "tty/lib_pty.h"
@@ -14,7 +12,7 @@ static bool is_within(char c, char first, char last) {
     return c >= first && c <= last;
 }
 
-/* The end of the sequence whose ESC is at output[at]; 0: it is broken off. */
+/* Returns the end of the sequence whose ESC is at output[at], or 0 if it is incomplete. */
 static size_t end_of_sequence(size_t at) {
     const char *out = pty.output;
     size_t i = at + 1;
@@ -31,7 +29,7 @@ static size_t end_of_sequence(size_t at) {
     return is_within(out[i], '0', '~') ? i + 1 : 0;
 }
 
-/* Where the first broken one begins; the length of the output: nowhere. */
+/* Returns the offset of the first incomplete sequence, or the length of the output. */
 static size_t first_broken(size_t whole) {
     for (size_t i = 0; i < whole;) {
         if (pty.output[i] != '\033') {
@@ -65,7 +63,7 @@ static void frames_are_whole(const char *term, int ms) {
 }
 
 int main(void) {
-    /* 552 bytes lie between two of curses' own writes here, eight a frame: often enough */
+    /* Here curses flushes every 552 bytes, eight times per frame, which is often enough. */
     frames_are_whole("xterm-256color", LONG_MS);
     frames_are_whole("tmux-256color", LONG_MS);
     frames_are_whole("xterm", SHORT_MS);

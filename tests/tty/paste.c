@@ -1,6 +1,5 @@
-/* Goal: pasted text is never taken as keys, however it comes, and the dashboard is
- * itself again within seconds.  Method: bracketed pastes, whole
- * and byte by byte; the trace tells what was done to the cluster. */
+/* Tests that pasted text is never interpreted as keys, and that the dashboard responds again within
+ * seconds.  Sends bracketed pastes whole and byte by byte, and checks the commands in the trace. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/wait.h>
@@ -17,12 +16,12 @@ static void start(void) {
     const int fd = mkstemp(trace);
     if (fd >= 0)
         close(fd);
-    /* A busy machine may put more than the usual 25 ms between the bytes of a bracket. */
+    /* On a busy machine, the bytes of a bracket may be more than the default 25 ms apart. */
     pty_start(&pty, &(struct pty_options){ .extra = "ESCDELAY=60000" }, args);
     ok(fd >= 0 && pty_wait_ready(&pty), "started");
 }
 
-/* Ends it; how many commands of this text the trace has, or -1. */
+/* Quits the program.  Returns the number of these commands in the trace, or -1. */
 static int end_and_count(const char *command) {
     char expected[200];
     pty_type(&pty, "\033");

@@ -1,5 +1,5 @@
-/* Goal: the dashboard does on a terminal, in real time, what it does without one.  Method: two
- * scripts of keys; all others are in tests/cli/dashboard. */
+/* Tests that two key scripts behave the same on a real terminal, in real time, as without one.  The
+ * other scripts are in tests/cli/dashboard. */
 #include <stdio.h>
 
 #include "tty/lib_pty.h"
@@ -11,7 +11,7 @@ static void assert_script_passes(const char *name, const char *engine, int rows,
     snprintf(path, sizeof path, "tests/tty/%s.keys", name);
     const char *const args[] = { "--engine", engine, "--seed", "7", "--keys", path, NULL };
     pty_start(&pty, &(struct pty_options){ .rows = rows, .cols = cols }, args);
-    /* longer than its longest wait, so that it can say itself what it waited for */
+    /* Outlast the script's longest wait, so that the script reports its own timeout. */
     for (int i = 0; i < 600 && pty_is_alive(&pty); i++)
         pty_read_for(&pty, 100);
     const int status = pty_end(&pty);

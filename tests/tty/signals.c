@@ -1,6 +1,5 @@
-/* Goal: whatever ends the program, the terminal is as it was before, and the exit
- * status tells what it was.  Method: a table of ends; modes byte by byte, and what
- * was written to the terminal. */
+/* Tests that every way of ending the program restores the terminal and is reflected in the exit
+ * status.  Compares the terminal modes byte by byte, and inspects the output. */
 #include <fcntl.h>
 #include <signal.h>
 #include <stdio.h>
@@ -15,13 +14,14 @@
 static struct pty pty;
 static const char *const five[] = { NULL };
 
-/* All that end a process by default and can be caught, but PIPE and XFSZ: those are ignored. */
+/* All catchable signals that terminate by default, except SIGPIPE and SIGXFSZ, which are
+ * ignored. */
 static const int fatal_signals[] = { SIGINT,  SIGTERM,   SIGHUP,  SIGQUIT, SIGUSR1,   SIGUSR2,
                                      SIGALRM, SIGXCPU,   SIGPROF, SIGPOLL, SIGVTALRM, SIGPWR,
                                      SIGSYS,  SIGSTKFLT, SIGSEGV, SIGABRT, SIGBUS,    SIGFPE,
                                      SIGILL,  SIGTRAP,   64 /* real-time */ };
 
-/* The signal itself is seen by the parent, not an exit code. */
+/* For these signals the parent sees the signal itself, not an exit code. */
 static bool is_crash_signal(int number) {
     return number == SIGSEGV || number == SIGABRT || number == SIGBUS || number == SIGFPE ||
            number == SIGILL || number == SIGTRAP || number == SIGSYS;
@@ -78,8 +78,8 @@ static void q_and_ctrl_c(void) {
     }
 }
 
-/* At any instant, the first ones included, where the terminal is just being taken.
- * TERM_TIMES=10000 in the environment for a long run. */
+/* Includes the first instants, while the terminal is being set up.  Set TERM_TIMES=10000 for a long
+ * run. */
 static void term_at_any_instant(void) {
     const char *expected = getenv("TERM_TIMES");
     const int times = expected != NULL ? atoi(expected) : 40;
@@ -124,7 +124,7 @@ static void the_trace_is_whole_after_a_signal(void) {
     pty_close(&pty);
 }
 
-/* A trace that comes through a pipe, and nobody writes on: it ends in the middle of a line. */
+/* The trace comes from a pipe whose writer stops in the middle of a line. */
 static void a_slow_pipe_blocks_nothing(void) {
     char folder[] = "/tmp/ringleader-tty-XXXXXX", path[64], trace[1000];
     FILE *in = fopen("tests/data/traces/clean_terms.jsonl", "r");

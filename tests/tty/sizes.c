@@ -1,5 +1,5 @@
-/* Goal: no size of the terminal ends the program, and it is itself again when the
- * terminal is large again.  Method: thousands of sizes while the cluster runs. */
+/* Tests that no terminal size ends the program, and that it recovers when the terminal is large
+ * again.  Tries thousands of sizes while the cluster runs. */
 #include <stdlib.h>
 #include <sys/wait.h>
 
@@ -7,7 +7,7 @@
 
 static struct pty pty;
 
-/* A whole frame at the ordinary size, on request. */
+/* Requests a full redraw at the normal size, and waits for `text`. */
 static bool draws_whole(const char *text) {
     const size_t from = pty.length;
     pty_resize(&pty, 24, 80);
@@ -35,7 +35,7 @@ static void every_small_size(const char *nodes) {
     pty_close(&pty);
 }
 
-/* Resizes in every mode, far beyond what fits, down to nothing. */
+/* Resizes in every mode, from far too large down to zero. */
 static void random_resizes(void) {
     static const char *const keys[] = { "p", "f", ":ki", "/x", "?", "\033", "\r", "K", "h", "\t" };
     const char *const args[] = { NULL };

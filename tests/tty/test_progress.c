@@ -1,5 +1,5 @@
-/* Goal: on a terminal a test says how far it is and how long it will still take, and leaves
- * nothing of that behind.  Method: one that lasts for days, read until it says so, then ^C. */
+/* Tests that `test` shows its progress and remaining time on a terminal, and erases both
+ * afterwards.  Starts a test that would take days, waits for the progress line and sends ^C. */
 #include <signal.h>
 #include <string.h>
 #include <sys/wait.h>

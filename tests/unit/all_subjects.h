@@ -1,4 +1,4 @@
-/* A test that includes this has the same subjects as the whole program. */
+/* Registers the same subjects in a test as in the full program. */
 #pragma once
 
 #include <stddef.h>

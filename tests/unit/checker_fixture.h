@@ -1,10 +1,12 @@
-/* Traces written by hand (trace_fixture.h), each line with the violations that it causes:
+/* A fixture that runs the checkers on hand-written traces (see trace_fixture.h).  Each line lists
+ * the violations that it causes:
  *
  *     0 A wins term 1 until 100
  *     99 B wins term 2 => S2
  *
- * A violation is shown by its name.  The line `details` gives the words of the last ones, and
- * `when` the time at which the very last began. */
+ * A violation is shown by the code of its property.  The line `details` prints the messages of the
+ * latest violations, and `when` prints the start time of the last one.
+ */
 #pragma once
 
 #include "core/base/text.h"
@@ -39,7 +41,7 @@ static inline void put_to_monitor(const struct event *event) {
     monitor_event(&monitor, event);
 }
 
-/* Judges these properties from the beginning, by trace.header as it is now. */
+/* Restarts the monitor with these properties and the current trace.header. */
 static inline void check_from_start(uint32_t properties) {
     static struct event_sink sink = { note_violation };
     monitor_init(&monitor, &trace.header, &sink);
@@ -61,5 +63,5 @@ static inline void check_line(const char *line, struct text *out) {
     found = NULL;
 }
 
-/* One line, made as by printf(). */
+/* Runs one line, formatted as by printf(). */
 #define CHECK_LINE(...) SCRIPT(check_line, text_temp(__VA_ARGS__))

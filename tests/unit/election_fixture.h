@@ -1,27 +1,28 @@
-/* One node of the election, step by step.  A story gives its state, and then inputs:
+/* A fixture that drives one election node step by step.  A script gives the state, then inputs:
  *
  *     B follower, term 4, voted C, bound 10
  *     10 A's pre-vote => pass to C, votes AB | tried 10
  *
- * A state is a node, its role, and any of
- *     term N, voted X, follows, bound T   its vote, and until when it is bound by it
- *     tried T                               when it last campaigned, or gave way to a better node
- *     since T, beat T, lease T, token N     when it was elected; its next heartbeat; its lease
- *     answers XY                            who has answered its last message so far
- *     resigned, backoff N                   it has handed over; its time-out was doubled N times
- * By default a follower has none of them.  A candidate has term 1, bound 300, tried 0,
- * since 0 and beat 100, and a leader also has lease 200.
+ * A state is a node, its role, and any of:
+ *     term N, voted X, follows, bound T   its vote, and the time until which that binds it
+ *     tried T                             when it last campaigned, or yielded to another node
+ *     since T, beat T, lease T, token N   when it was elected; its next heartbeat; its lease
+ *     answers XY                          the nodes that have answered its last message
+ *     resigned, backoff N                 it has handed over; its timeout was doubled N times
+ * By default a follower has none of these.  A candidate has term 1, bound 300, tried 0, since 0 and
+ * beat 100, and a leader also has lease 200.
  *
- * An input is a time and then nothing, `restart`, `resign`, `ack N` (for its N-th hop, `took T`) or
- * a message with any of `from X`, `direct`, `term N`, `sent T`, `votes XY` and `need N`.  By
- * default a message comes from the node before, with term 1, sent 0 and the vote of its origin.
- * `absent XY`, `members XY` and `granted N` give the active list for this step.
+ * An input is a time, optionally followed by `restart`, `resign`, `ack N` (for the node's N-th hop,
+ * with optional `took T`) or a message.  A message may have `from X`, `direct`, `term N`, `sent T`,
+ * `votes XY` and `need N`.  By default it comes from the predecessor, with term 1, sent 0 and the
+ * vote of its origin.  `absent XY`, `members XY` and `granted N` set the active list for this step.
  *
- * The output is the effects and, after `|`, all other changes of the state.  Of a message that is
- * sent it shows only what differs from the one that came, or from a new one of this node.
- * Acknowledgements and hop numbers are not shown, but checked at every step.
+ * The output lists the effects and, after `|`, all other state changes.  For a sent message it
+ * shows only the differences from the received message, or from a new message of this node.
+ * Acknowledgements and hop numbers are not shown, but are checked at every step.
  *
- * `deadline` and `waiting` are questions.  `without RULE` repeats the last step with a broken rule.
+ * `deadline` and `waiting` are queries.  `without RULE` repeats the last step with that rule
+ * broken.
  */
 #pragma once
 
@@ -57,7 +58,7 @@ static inline void ring_of(uint8_t nodes, enum quorum_policy policy) {
                                      .leader_write_us = MS(100) };
 }
 
-/* ---- reading ---- */
+/* ---- parsing ---- */
 
 static inline void set_state(const char *text) {
     char *line = text_temp("%s", text);
@@ -171,7 +172,7 @@ static inline struct input input_of(const char *text) {
     return input;
 }
 
-/* ---- showing ---- */
+/* ---- printing ---- */
 
 static inline struct short_text term_of(uint32_t term) {
     return term == UINT32_MAX ? short_format("max") : short_format("%u", term);
@@ -196,7 +197,8 @@ static inline void show_differences(struct text *out, const struct message *sent
     text_addf(out, ", votes %s", letters(sent->votes).data);
 }
 
-/* `known` is the node as the effects so far show it, and `received` is the message at hand. */
+/* `known` is the node's state as implied by the effects so far, and `received` is the input
+ * message. */
 static inline void show_effect(struct text *out, const struct effect *effect, struct elect *known,
                                struct message *received, int64_t now_us) {
     const struct message *message = &effect->message;
@@ -237,7 +239,7 @@ static inline void show_effect(struct text *out, const struct effect *effect, st
         break;
     case EFFECT_ROLE:
         known->role = effect->role;
-        if (known->role == ROLE_FOLLOWER) { /* elect_check_invariants() sees to that */
+        if (known->role == ROLE_FOLLOWER) { /* guaranteed by elect_check_invariants() */
             known->lease_until_us = known->candidate_since_us = known->next_heartbeat_us =
                 TIME_PAST;
             known->lease_term = 0;
@@ -297,7 +299,7 @@ static inline void show_changes(struct text *out, const struct elect *known) {
         text_addf(out, "%s| %s", out->length > 0 ? " " : "", all.data + 2);
 }
 
-/* ---- what holds at every step ---- */
+/* ---- invariants of every step ---- */
 
 static inline bool is_awaited(const struct effect *send, int64_t now_us) {
     for (int i = 0; i < node.pending_hop_count; i++) {
@@ -309,8 +311,8 @@ static inline bool is_awaited(const struct effect *send, int64_t now_us) {
     return false;
 }
 
-/* A message that came round the ring is acknowledged first.  One that leaves so has the next hop
- * number, and is waited for until it is acknowledged, skipped or superseded. */
+/* A message received over the ring must be acknowledged first.  A message sent over the ring must
+ * have the next hop number, and stays pending until it is acknowledged, skipped or superseded. */
 static inline void check_hops(const struct elect *before, const struct input *input) {
     const struct message *received = &input->message;
     const bool is_ack = input->kind == INPUT_MESSAGE && received->kind == MESSAGE_ACKNOWLEDGEMENT;
@@ -343,7 +345,7 @@ static inline void check_hops(const struct elect *before, const struct input *in
     }
     assert_false(needs_ack);
     assert_int_equal(node.pending_hop_count, waiting);
-    for (int i = waiting; i < PENDING_HOPS_MAX; i++) { /* equal nodes are equal bytes */
+    for (int i = waiting; i < PENDING_HOPS_MAX; i++) { /* equal nodes must be bytewise equal */
         static const struct pending_hop nothing;
         assert_memory_equal(&node.pending_hops[i], &nothing, sizeof nothing);
     }
@@ -375,7 +377,7 @@ static inline void apply(const char *line, struct text *out) {
             continue;
         if (sends && effect > effects.items && effect[-1].kind == EFFECT_SEND &&
             effect[-1].message.direct && effect->message.direct) {
-            text_add(out, node_name(effect->to)); /* the same to several nodes */
+            text_add(out, node_name(effect->to)); /* the same message to several nodes */
             show_differences(out, &effect->message, &effect[-1].message);
             continue;
         }

@@ -1,4 +1,4 @@
-/* A reader of logs with a few rules, and a log to feed to it. */
+/* A log reader with a few rules, and helpers that feed a log to it. */
 #pragma once
 
 #include "core/base/calendar.h"
@@ -39,7 +39,7 @@ static inline enum err load_rules(const char *rules) {
     return log_reader_add_rules(reader, "rules/mine.logs", rules, strlen(rules), &info);
 }
 
-/* Its file was last written on 6 March 2024. */
+/* Starts a log whose file was last modified on 6 March 2024. */
 static inline void begin_log(void) {
     assert_int_equal(load_rules(FEW_RULES), ERR_NONE);
     input = log_input_open(reader, "a.log");
@@ -61,7 +61,7 @@ static inline const struct facts *read_log(const char *text) {
     return end_log();
 }
 
-/* These last until their next call. */
+/* The results of these functions are valid until the next call. */
 static inline const char *totals(const struct facts *facts) {
     static char bytes[100];
     return text_format(bytes, sizeof bytes, "%d logs, %d lines, %d damaged, %d without a stamp",

@@ -1,4 +1,5 @@
-/* What the tests of the explorer share: a ring and its faults in one line, and a random move. */
+/* Helpers for the model checker's tests: a one-line configuration of a ring and its faults, and
+ * random moves. */
 #pragma once
 
 #include "harness/model_checker/config.h"
@@ -15,7 +16,7 @@ struct setup {
     uint8_t nodes;
     enum quorum_policy policy;
     const char *faults;         /* "2 kills, 1 late" */
-    uint8_t bound[BOUND_COUNT]; /* further faults, by their numbers */
+    uint8_t bound[BOUND_COUNT]; /* counts of additional faults */
     bool drift, any, between_ticks, liveness;
     bool full; /* no reductions */
     bool slow; /* only for ALL=1 */
@@ -59,7 +60,7 @@ static inline struct explore_config config_for(struct setup setup) {
     return config;
 }
 
-/* Faults are rare, or nothing would ever get done. */
+/* Picks a random move.  Faults are rare, so that the election makes progress. */
 static inline struct move pick_move(struct rng *rng, const struct move *moves, int count) {
     for (int tries = 0; tries < 20; tries++) {
         const struct move move = moves[rng_below(rng, (uint32_t)count)];

@@ -1,4 +1,5 @@
-/* In stories nodes are letters, sets are words of letters, and times are milliseconds. */
+/* The notation of test scripts: nodes are letters, sets are words of letters, and times are in
+ * milliseconds. */
 #pragma once
 
 #include "core/base/node.h"
@@ -15,7 +16,7 @@
 enum { A, B, C, D, E };
 #define MS(ms) ((ms)*US_PER_MS)
 
-/* "ABC"; "-" is nobody. */
+/* Parses "ABC", or "-" for the empty set. */
 static inline struct node_set nodes_of(const char *word) {
     struct node_set set = SET_EMPTY;
     for (; *word >= 'A' && *word <= 'J'; word++)
@@ -39,7 +40,8 @@ static inline struct short_text ms_of(int64_t us) {
     return out;
 }
 
-/* These cut the next word off a line; "" at its end.  Commas count as blanks. */
+/* These functions consume the next word of a line, which is "" at the end.  Commas count as
+ * blanks. */
 static inline const char *next_word(char **line) {
     const char *word = strtok_r(*line, " ,", line);
     return word != NULL ? word : "";
@@ -55,7 +57,7 @@ static inline int64_t next_time(char **line) {
     return text_equal(word, "never") ? TIME_PAST : (int64_t)(strtod(word, NULL) * 1000 + 0.5);
 }
 
-/* "pre-vote", "heartbeat" and so on; MESSAGE_COUNT for other words. */
+/* Parses "pre-vote", "heartbeat" and so on.  Returns MESSAGE_COUNT for other words. */
 static inline enum message_kind message_by_word(const char *word) {
     enum message_kind kind = 0;
     while (kind < MESSAGE_COUNT && !text_equal(word, message_names[kind]))
@@ -63,7 +65,7 @@ static inline enum message_kind message_by_word(const char *word) {
     return kind;
 }
 
-/* A ring A B C ..., with the timers that follow from the wanted ones. */
+/* Returns a ring A B C ..., with timers derived from the requested ones. */
 static inline struct elect_config config_of(uint8_t nodes, enum quorum_policy policy,
                                             struct timers requested) {
     struct elect_config config = { .policy = policy };

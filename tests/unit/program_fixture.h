@@ -1,4 +1,4 @@
-/* Nodes that are a few lines of shell, and what it takes to run them. */
+/* Helpers for running nodes that are short shell scripts. */
 #pragma once
 
 #include <signal.h>
@@ -14,7 +14,7 @@
 
 #include "unit/test.h"
 
-/* `send DEST TYPE [MORE]` writes a message; `has TEXT` looks into the last line that was read. */
+/* `send DEST TYPE [MORE]` writes a message.  `has TEXT` searches the last line that was read. */
 #define SHELL                                                                                      \
     "send() { echo '{\"dest\":\"'$1'\",\"body\":{\"type\":\"'$2'\"'\"${3:+,$3}}}\"; }\n"           \
     "has() { case $line in *\"$1\"*) ;; *) false ;; esac; }\n"

@@ -1,5 +1,5 @@
-/* A scenario as a file: what is read from it is the same scenario, but for line numbers and
- * comments. The program prints settings and statements, never a whole scenario. */
+/* Prints a scenario as a file that parses to the same scenario, except for line numbers and
+ * comments.  Only tests need this: the program never prints a whole scenario. */
 #pragma once
 
 #include <stdbool.h>
@@ -30,7 +30,7 @@ static inline void scenario_print(const struct scenario *self, struct text *out)
         text_addf(out, "suits %s\n", self->intended_for);
     for (int i = 0; i < self->count; i++) {
         const struct scenario_line *line = &self->line[i];
-        /* an empty line is what parts two pages */
+        /* An empty line separates two pages. */
         const bool is_say = i > 0 && line[-1].statement.kind == STATEMENT_SAY &&
                             line->statement.kind == STATEMENT_SAY;
         if (is_say && scenario_page_lines(&line[-1], 2, 0) == 1)

@@ -1,10 +1,10 @@
-/* Makes the faults of a schedule by hand: fault_at(TRIGGER_STABLE, "kill", TARGET_LEADER). */
+/* Builds the faults of a schedule by hand: fault_at(TRIGGER_STABLE, "kill", TARGET_LEADER). */
 #pragma once
 
 #include "harness/random_faults/schedule.h"
 #include "systems/subject/subjects.h"
 
-/* It comes after 0.5 P and lasts for 2 P.  Its link is that from B to C. */
+/* The fault starts after 0.5 P and lasts for 2 P.  A link fault affects the link from B to C. */
 static inline struct scheduled_fault fault_at(enum fault_trigger trigger, const char *name,
                                               enum fault_target target) {
     return (struct scheduled_fault){ .definition = fault_template_by_name(&subject_system, name),

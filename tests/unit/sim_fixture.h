@@ -1,15 +1,16 @@
-/* A ring in virtual time.  A story is the trace that it must give, in the notation of
- * trace_fixture.h. The commands in it are carried out at their times, and a time alone lets it run
- * until then:
+/* A fixture that runs a ring in virtual time.  A script is the expected trace, in the notation of
+ * trace_fixture.h.  Its commands are executed at their times, and a bare time runs the ring until
+ * then:
  *
  *     ring_of(3, QUORUM_ACTIVE);
  *     show("stop membership");
  *     EXPECT_TRACE("60 kill A\n"
- *          "60 A stops\n"
- *          "60 list 2 BC\n"
- *          "1000\n");
+ *                  "60 A stops\n"
+ *                  "60 list 2 BC\n"
+ *                  "1000\n");
  *
- * A hop takes 1.  With three nodes and quorum active H is 106, L 265 and P 270.354. */
+ * A hop takes 1.  With three nodes and quorum active, H is 106, L is 265 and P is 270.354.
+ */
 #pragma once
 
 #include "core/base/node.h"
@@ -32,10 +33,10 @@
 #include "unit/notation.h"
 
 static struct sim sim;
-static struct state seen;         /* what the events add up to */
-static struct text *actual_trace; /* the story so far, while one is played */
+static struct state seen;         /* the state folded from the events */
+static struct text *actual_trace; /* the output so far, while a script runs */
 static char shown_kinds[200];
-/* For a test to set; it is called before `seen` changes. */
+/* An optional hook, called before `seen` is updated. */
 static void (*on_event)(const struct event *event);
 
 static inline void show_message(struct text *out, const struct event *event) {
@@ -134,14 +135,15 @@ static inline void put_event(struct event_sink *self, const struct event *event)
 }
 static struct event_sink sink = { put_event };
 
-/* Stories show only commands and these kinds of event, by their names in a trace; "": all. */
+/* Limits the output to commands and these event kinds, given by their trace names.  "" shows
+ * all. */
 static inline void show(const char *kinds) {
     text_copy(shown_kinds, sizeof shown_kinds, kinds);
 }
 
-/* At time 0; no node has started yet. */
+/* Initializes the simulator at time 0, before any node has started. */
 static inline void prepare(struct elect_config config, uint64_t seed) {
-    memset(&sim, 0x5a, sizeof sim); /* nothing of before may show */
+    memset(&sim, 0x5a, sizeof sim); /* exposes uninitialized fields */
     sim_init(&sim, &config, seed);
     state_init(&seen, &(struct trace_header){ .subject = &subject_builtin, .elect = config });
     actual_trace = NULL;
@@ -193,14 +195,14 @@ static inline void expect_trace(const char *expected, const char *file, int line
 }
 #define EXPECT_TRACE(expected) expect_trace(expected, __FILE__, __LINE__)
 
-/* ---- what the nodes themselves know, whatever their events say ---- */
+/* ---- the nodes' internal state, independent of their events ---- */
 
 static inline bool leads(uint8_t node) {
     return network_is_running(&sim.network, node) &&
            elect_is_leader(&sim.network.node[node].elect, network_local_us(&sim.network, node));
 }
 
-/* The first that leads, or NODE_NONE. */
+/* Returns the first node that leads, or NODE_NONE. */
 static inline uint8_t leader(void) {
     for (uint8_t node = 0; node < sim.network.config.nodes; node++) {
         if (leads(node))
@@ -209,7 +211,7 @@ static inline uint8_t leader(void) {
     return NODE_NONE;
 }
 
-/* The leader, if every running node follows it. */
+/* Returns the leader if every running node follows it. */
 static inline uint8_t agreed(void) {
     const uint8_t first = leader();
     for (uint8_t node = 0; node < sim.network.config.nodes && first != NODE_NONE; node++) {

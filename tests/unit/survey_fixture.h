@@ -1,4 +1,4 @@
-/* Tells the rows of a survey that a test has fed with events. */
+/* A fixture that prints the survey rows that a test has fed with events. */
 #pragma once
 
 #include <stdio.h>
@@ -35,7 +35,7 @@ static inline struct entry *add_entry(const char *name) {
     return survey_entry_add(&results, &run);
 }
 
-/* Returns the whole output, which is valid until the next call, and empties the results. */
+/* Returns the whole output, valid until the next call, and clears the results. */
 static inline const char *printed(enum results_format format, enum audience audience) {
     static char output[32000];
     const struct reporter_request request = { fmemopen(output, sizeof output, "w"), format,

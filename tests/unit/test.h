@@ -1,4 +1,4 @@
-/* What a unit test needs besides cmocka.  It has a main(), which runs each TEST in turn.
+/* Unit test helpers on top of cmocka.  Provides a main() that runs each TEST in order.
  *
  *     static void square(const char *line, struct text *out) {
  *         text_add_int(out, atoi(line) * atoi(line));
@@ -6,7 +6,7 @@
  *
  *     TEST(a_square_is_never_negative) {
  *         SCRIPT(square, "3  => 9\n"
- *                       "-3 => 9\n");
+ *                        "-3 => 9\n");
  *     }
  */
 #pragma once
@@ -25,7 +25,7 @@
 #include "core/base/require.h"
 #include "core/base/text.h"
 
-/* After the headers that it needs. */
+/* Must come after the headers that it needs. */
 #include <cmocka.h>
 
 /* cmocka 1 has only the name that cmocka 2 deprecates. */
@@ -45,7 +45,7 @@ static int tear_down_test(void **state) {
     return 0;
 }
 
-/* Its name is a claim. */
+/* Defines and registers a test.  Its name states the expected behaviour. */
 #define TEST(test_name)                                                                            \
     static void test_name(void **state);                                                           \
     __attribute__((constructor(1000 + __LINE__))) static void register_##test_name(void) {         \
@@ -55,7 +55,7 @@ static int tear_down_test(void **state) {
     }                                                                                              \
     static void test_name(void **state)
 
-/* The block that follows runs after each test of the file, also after one that failed. */
+/* Defines a block that runs after each test of the file, even after a failure. */
 #define AFTER_EACH_TEST                                                                            \
     static void clean_up(void);                                                                    \
     __attribute__((constructor)) static void register_clean_up(void) {                             \
@@ -63,12 +63,12 @@ static int tear_down_test(void **state) {
     }                                                                                              \
     static void clean_up(void)
 
-/* A loop over the strings that follow. */
+/* Loops over the string arguments. */
 #define FOR_EACH(string, ...)                                                                      \
     for (const char *const *string##_at = (const char *const[]){ __VA_ARGS__, NULL }, *string;     \
          (string = *string##_at) != NULL; string##_at++)
 
-/* In what is expected, [...] matches any text. */
+/* Returns true if the texts match.  In `expected`, [...] matches any text. */
 static inline bool text_matches(const char *actual, const char *expected) {
     for (; !text_starts_with(expected, "[...]"); actual++, expected++) {
         if (*actual != *expected)
@@ -94,8 +94,8 @@ static inline bool compare_text(const char *input, const char *actual, const cha
 #define EXPECT_TEXT(actual, expected)                                                              \
     (compare_text(#actual, actual, expected, __FILE__, __LINE__) ? (void)0 : fail())
 
-/* Each line of a story is `INPUT => OUTPUT`, or only an input if it has no output.  step() gets the
- * input, without the blanks before the arrow, and must write just that output. */
+/* Runs a script whose lines are `INPUT => OUTPUT`, or only `INPUT` if no output is expected.
+ * step() receives the input without trailing blanks, and must write exactly that output. */
 static inline void run_script_lines(void (*step)(const char *input, struct text *out),
                                     const char *script, const char *file, int line) {
     bool good = true;
@@ -121,18 +121,19 @@ static inline void run_script_lines(void (*step)(const char *input, struct text 
 }
 #define SCRIPT(step, script) run_script_lines(step, script, __FILE__, __LINE__)
 
-/* `make test ALL=1` */
+/* Returns true under `make test ALL=1`. */
 static inline bool runs_all_cases(void) {
     const char *all = getenv("ALL");
     return all != NULL && all[0] != '\0';
 }
 
-/* For a test that tries random cases: a part of them, unless ALL=1. */
+/* Returns the number of random cases to run: `all` with ALL=1, otherwise `part`. */
 static inline int case_count(int part, int all) {
     return runs_all_cases() ? all : part;
 }
 
-/* For a step(): takes these words from the beginning of *line, and the blanks after them. */
+/* Consumes `prefix` and the following blanks from *line.  Returns false if *line does not start
+ * with these whole words. */
 static inline bool consume(const char **line, const char *prefix) {
     const size_t length = strlen(prefix);
     if (!text_starts_with(*line, prefix) || strchr(" ", (*line)[length]) == NULL)
@@ -141,7 +142,7 @@ static inline bool consume(const char **line, const char *prefix) {
     return true;
 }
 
-/* The same for a duration such as 200ms, a number, and a node. */
+/* Like consume(), for a duration such as 200ms, a number, and a node. */
 static inline bool consume_duration(const char **line, int64_t *out_us) {
     const size_t length = strcspn(*line, " ");
     if (!text_parse_duration(*line, length, out_us))

@@ -1,4 +1,5 @@
-/* A cluster in real time.  A test gives commands and waits for events, which it names as text. */
+/* A fixture that runs a cluster in real time.  Tests submit commands and wait for events, which
+ * they specify as text. */
 #pragma once
 
 #include <dirent.h>
@@ -24,17 +25,18 @@
 
 #include "unit/test.h"
 
-/* Real time.  Only a failing test waits so long; but megabytes under a sanitizer are slow. */
+/* Real-time limits that only a failing test reaches.  They are long because sanitizers slow down
+ * large transfers. */
 #define TIMEOUT_NS (240 * NS_PER_S)
 #define SILENCE_NS (60 * NS_PER_S)
 enum { A, B, C };
 
 static struct cluster *cluster;
 static struct state ring;
-static struct event event;                          /* the last one */
+static struct event event;                          /* the latest event */
 static unsigned counts[EVENT_COUNT][NODES_MAX + 1]; /* by node; [NODES_MAX] is the sum */
 static unsigned drops[DROP_COUNT];
-static int64_t skipped_us; /* in all, also for a machine that stalled */
+static int64_t skipped_us; /* total time excluded as suspension, including machine stalls */
 #define TOTAL(kind) counts[kind][NODES_MAX]
 
 static inline void watch(const struct trace_header *header) {
@@ -69,7 +71,8 @@ static inline void start(uint8_t nodes) {
     start_with(header_of(nodes, QUORUM_ACTIVE, (struct timers){ 0 }));
 }
 
-/* "A start", "B send ping", "A error TEXT", "kill B"; it lasts until the next call. */
+/* Formats the latest event, as in "A start", "B send ping", "A error TEXT" or "kill B".  The result
+ * is valid until the next call. */
 static inline const char *last_event(void) {
     static char bytes[400];
     struct text out = text_init(bytes, sizeof bytes);
@@ -92,7 +95,8 @@ static inline const char *last_event(void) {
     return bytes;
 }
 
-/* Takes the next event before that time.  False: there is none, or the cluster has stopped. */
+/* Consumes the next event before until_us.  Returns false if there is none or the cluster has
+ * stopped. */
 static inline bool next_before(int64_t until_us) {
     const int64_t deadline_ns = sys_real_ns() + SILENCE_NS;
     enum engine_status status;
@@ -204,7 +208,7 @@ static inline void *do_nothing(void *argument) {
 }
 
 static inline struct resources resources_now(void) {
-    pthread_t thread; /* a sanitizer starts a thread of its own with our first */
+    pthread_t thread; /* a sanitizer starts its own thread along with the first one */
     assert_int_equal(pthread_create(&thread, NULL, do_nothing, NULL), 0);
     assert_int_equal(pthread_join(thread, NULL), 0);
     sleep_ms(20);
@@ -213,8 +217,7 @@ static inline struct resources resources_now(void) {
 
 static inline void assert_no_leak(struct resources before) {
     assert_int_equal(entries_of("/proc/self/fd"), before.fds);
-    /* A joined thread may still be listed for a moment, and may have been when they were counted.
-     */
+    /* A joined thread may stay listed briefly, both now and when `before` was counted. */
     for (int i = 0; i < 3000 && entries_of("/proc/self/task") > before.threads; i++)
         sleep_ms(10);
     assert_true(entries_of("/proc/self/task") <= before.threads);

@@ -1,18 +1,19 @@
-/* A trace written by hand.  Each line has a time, and then nothing, a command such as `cut A B`,
- * `list 2 AB [joining X] [leaving X]`, or what one or several nodes do:
+/* A fixture for hand-written traces.  Each line has a time, optionally followed by a command such
+ * as `cut A B`, by `list 2 AB [joining X] [leaving X]`, or by an action of one or more nodes:
  *
- *     A starts [in term 1, voted B, until T]   stops, pauses, resumes, wakes, campaigns, resigns
- *     A is elected in term 1                   follower, leader, or any role of a program
- *     B votes for A in term 1 until T          follows A; releases A
- *     A leases term 1 by AB until T [list N]   leads: is leader, and leases
- *     A wins term 1 by AB until T [bound T] votes, heartbeat, followers, role and lease at once
- *     A writes in term 1                       passes, bounces: its write, at the fence
+ *     A starts [in term 1, voted B, until T]  stops, pauses, resumes, wakes, campaigns, resigns
+ *     A is elected in term 1                  follower, leader, or any role of a program
+ *     B votes for A in term 1 until T         follows A; releases A
+ *     A leases term 1 by AB until T [list N]  leads: is leader, and leases
+ *     A wins term 1 by AB until T [bound T]   votes, heartbeat, followers, role and lease in one
+ *     A writes in term 1                      passes, bounces: the fence accepts or refuses it
  *     A sends [C's pre-vote] [#1] to B        direct, reordered, copy N, term N, type WORD
- *     B gets [#1] from A                       drops [#1] from A, reason WORD
- *     A fails saying TEXT                      stores saying TEXT
+ *     B gets [#1] from A                      drops [#1] from A, reason WORD
+ *     A fails saying TEXT                     stores saying TEXT
  *
- * A vote lasts P by default, and a lease L; that of a program has no end.  A message is by
- * default its sender's heartbeat of term 1, and what arrives is the last that was sent. */
+ * By default a vote lasts P and a lease L, but a program's lease never expires.  The default
+ * message is the sender's heartbeat of term 1, and the default arrival is the last message sent.
+ */
 #pragma once
 
 #include "core/base/macros.h"
@@ -53,7 +54,7 @@ static inline void trace_begin(struct elect_config config, void (*put)(const str
     trace.version = 1;
 }
 
-/* Three nodes that are other people's programs. */
+/* Starts a trace of three external programs. */
 static inline void trace_begin_programs(void (*put)(const struct event *)) {
     trace_begin((struct elect_config){ .nodes = 3, .policy = QUORUM_NONE, .timers.hop_us = MS(5) },
                 put);
@@ -81,12 +82,12 @@ static inline struct event blank_system_event(enum system_event_kind kind, uint8
     return event;
 }
 
-/* When the lease or the vote ends that the event begins. */
+/* Returns the field with the expiry of the lease or vote that the event starts. */
 static inline int64_t *end_of(struct event *event) {
     return event->kind == EVENT_LEASE ? &event->lease_until_us : &event->vote_until_us;
 }
 
-/* What follows the verb.  A node without a keyword before it becomes `leader`. */
+/* Parses the text after the verb.  A node without a preceding keyword is stored in `leader`. */
 static inline void read_details(char *line, struct event *event, int64_t *vote_until_us) {
     for (const char *word; *(word = next_word(&line)) != '\0';) {
         if (strstr(" in for to from ", text_temp(" %s ", word)) != NULL)
@@ -181,7 +182,8 @@ static inline bool is_verb(const char *word, const char *verb) {
     return text_equal(word, verb) || text_equal(text_temp("%ss", word), verb);
 }
 
-/* What one node does, with the defaults filled in.  Of `wins` and `leads` it is the lease. */
+/* Returns the event for one node's action, with defaults.  For `wins` and `leads`, this is the
+ * lease event. */
 static inline struct event event_of(uint8_t node, const char *verb, const char *details,
                                     int64_t *vote_until_us) {
     static const struct {
@@ -245,12 +247,12 @@ static inline struct event event_of(uint8_t node, const char *verb, const char *
         if (sends && event.id > trace.last_id)
             trace.last_id = event.id;
     } else if (trace_reports_roles()) {
-        event.from = event.to = event.origin = 0; /* as the ring leaves them */
+        event.from = event.to = event.origin = 0; /* as in events from the network */
     }
     return event;
 }
 
-/* Takes the time from the beginning of a line, if it has one. */
+/* Consumes the optional time at the start of the line. */
 static inline const char *consume_time(const char *line) {
     char *end;
     const double ms = strtod(line, &end);

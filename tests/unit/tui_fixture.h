@@ -1,5 +1,5 @@
-/* The dashboard on a simulated ring, without a terminal: keys go in, and the screen is read.  What
- * a script of keys can show belongs in tests/cli/dashboard. */
+/* A fixture that runs the dashboard on a simulated ring without a terminal: tests send keys and
+ * read the screen.  Tests that a key script can express belong in tests/cli/dashboard. */
 #pragma once
 
 #include "core/base/error.h"
@@ -49,7 +49,7 @@ static inline void draw_at(int rows, int cols) {
     screen_draw(&d);
 }
 
-/* All rows, drawn again at the current size; it lasts until the next call. */
+/* Redraws at the current size and returns all rows, valid until the next call. */
 static inline const char *screen(void) {
     static char bytes[CELLS_ROWS_MAX * CELLS_ROW_BYTES];
     size_t length = 0;
@@ -66,7 +66,7 @@ static inline bool shows(const char *text) {
 }
 #define EXPECT_ON_SCREEN(text) EXPECT_TEXT(screen(), "[...]" text "[...]")
 
-/* Lets at least so much real time pass, in frames. */
+/* Advances real time by at least `us`, frame by frame. */
 static inline void advance(int64_t us) {
     enum { STEP_US = 10000 };
     for (int64_t done_us = 0; done_us <= us; done_us += STEP_US) {
@@ -78,7 +78,7 @@ static inline void advance(int64_t us) {
     }
 }
 
-/* A new ring with these lines of a scenario's header; nobody leads yet. */
+/* Opens a new ring with these scenario settings.  No node leads yet. */
 static inline void open_ring(const char *settings) {
     static struct scenario scenario;
     struct statement_error error;
@@ -114,7 +114,7 @@ static inline void press(int code) {
     dispatch_key(&d, &(struct term_key){ .code = code });
 }
 
-/* Characters; '\n' is Enter. */
+/* Types the characters; '\n' is Enter. */
 static inline void type(const char *keys) {
     for (; *keys != '\0'; keys++)
         press(*keys == '\n' ? CODE_ENTER : *keys);

@@ -8,24 +8,25 @@
 #include "core/base/time.h"
 
 struct date {
-    int year, month, day; /* each from 1 */
+    int year, month, day; /* 1-based */
 };
 
-/* Days since 1970-01-01.  A day beyond the end of its month counts into the next. */
+/* Returns the number of days since 1970-01-01.  A day past the end of its month rolls over into the
+ * next month. */
 int64_t calendar_days(struct date date);
 
-/* The date of a time; never earlier than the year 1. */
+/* Returns the date of a time, clamped to year 1 or later. */
 struct date calendar_date(int64_t us);
 
-/* Microseconds since midnight. */
+/* Returns the microseconds since midnight. */
 int64_t calendar_time_of_day(int64_t us);
 
 enum date_style { DATE_WITHOUT_YEAR, DATE_WITH_YEAR };
 
-/* Adds "Dec 23" or "2026-12-23". */
+/* Appends "Dec 23" or "2026-12-23". */
 void calendar_add_date(struct text *out, int64_t us, enum date_style style);
-/* "22:03:11" with 0 to 6 decimals, rounded down. */
+/* Appends "22:03:11" with 0 to 6 decimals, rounded down. */
 void calendar_add_time(struct text *out, int64_t us, int decimals);
 
-/* Adds a zone, given in seconds east of UTC: "UTC", "+01:00". */
+/* Appends a time zone, given in seconds east of UTC: "UTC", "+01:00". */
 void calendar_add_zone(struct text *out, int32_t zone_s);

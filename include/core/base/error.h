@@ -17,7 +17,7 @@ enum exit_code {
     EXIT_CODES(X)
 #undef X
 };
-enum { EXIT_SIGNAL_BASE = 128 }; /* ended by signal n: 128 + n */
+enum { EXIT_SIGNAL_BASE = 128 }; /* exit code after signal n: 128 + n */
 
 #define ERRS(X)                                                                                    \
     X(ERR_NONE, EXIT_PASS, "no error")                                                             \
@@ -43,21 +43,21 @@ enum err {
     ERR_COUNT
 };
 
-/* What went wrong, for the line on stderr. */
+/* A detailed error message for stderr. */
 struct err_info {
     char text[480];
 };
 
-/* Sets the text of a struct err_info, as printf would. */
+/* Sets the message of a struct err_info from a printf format. */
 #define err_info_set(self, ...) ((void)text_format((self)->text, sizeof(self)->text, __VA_ARGS__))
-/* Describes an error and yields it: return err_describe(info, ERR_WRITE, "cannot write"); */
+/* Sets the message and evaluates to `err`: return err_describe(info, ERR_WRITE, "cannot write"); */
 #define err_describe(self, err, ...) (err_info_set(self, __VA_ARGS__), (err))
 
-/* A few words for the error, in static storage. */
+/* Returns a short static description of the error. */
 const char *err_text(enum err err);
 
-/* The exit code of a command that ends with this error. */
+/* Returns the exit code that corresponds to the error. */
 enum exit_code err_exit_code(enum err err);
-/* The more important of two exit codes: 1, then signals, then 4, 2, 3, 0.  It is `a` if they rank
- * alike. */
+/* Returns the more severe exit code, or `a` on a tie.  From most to least severe: 1, signals, 4, 2,
+ * 3, 0. */
 int exit_code_worse(int a, int b);

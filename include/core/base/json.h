@@ -1,7 +1,7 @@
-/* JSON, read in place.
+/* An in-place JSON parser.
  *
- * Check a text once with json_validate().  The other functions take a pointer to the first byte of
- * a value in a checked text.
+ * Validate a text once with json_validate().  The other functions take a pointer to the first byte
+ * of a value in a validated text.
  */
 #pragma once
 
@@ -13,11 +13,11 @@
 
 enum { JSON_DEPTH_MAX = 32 };
 
-/* Is text[0..length) exactly one object (RFC 8259, UTF-8)?  If not, *wrong is the offset of the
- * first bad byte, or `length` if the text ends too early. */
+/* Returns true if text[0..length) is exactly one JSON object (RFC 8259, UTF-8).  Otherwise sets
+ * *error_offset to the first invalid byte, or to `length` if the text ends too early. */
 bool json_validate(const char *text, size_t length, size_t *error_offset);
 
-/* Likewise for a string, if it does not matter where that is wrong. */
+/* Returns true if the NUL-terminated string is a valid JSON object. */
 bool json_is_object(const char *string);
 
 enum json_type {
@@ -30,31 +30,32 @@ enum json_type {
     JSON_OBJECT
 };
 
-/* The type of a value; a number with a point or an exponent is a JSON_FLOAT. */
+/* Returns the type of a value.  A number with a decimal point or an exponent is a JSON_FLOAT. */
 enum json_type json_type_of(const char *value);
 extern const char *const json_type_names[]; /* for messages: "a list" */
 
 struct json_member {
-    const char *name; /* a JSON string; NULL in a list */
+    const char *name; /* a JSON string; NULL in an array */
     const char *value;
 };
-/* Iterates over an object or a list, to which *at must point at first.  False: no more members. */
+/* Gets the next member of an object or array; returns false at the end.  Before the first call,
+ * *cursor must point to the object or array. */
 bool json_next(const char **cursor, struct json_member *out);
 
-/* The value of an object's first member of this name, or NULL. */
+/* Returns the value of the object's first member with this name, or NULL. */
 const char *json_find(const char *object, const char *name);
-/* False, and *out is untouched: the value is not an integer from min to max. */
+/* Parses an integer from min to max.  On failure returns false and leaves *out unchanged. */
 bool json_integer(const char *value, int64_t min, int64_t max, int64_t *out);
 /* Decodes a string; U+0000 and lone surrogates become U+FFFD. */
 void json_decode_string(const char *string, struct text *out);
 
-/* Does the JSON string, once decoded, equal `word`? */
+/* Returns true if the decoded JSON string equals `expected`. */
 bool json_string_equals(const char *string, const char *expected);
-/* Does it equal `word`, ignoring case and underscores (leader_id, leaderId, LeaderID)? */
+/* Compares a JSON string with `expected`, ignoring case and underscores (leader_id, LeaderID). */
 bool json_name_matches(const char *string, const char *expected);
 
-/* The bytes of a value as it is written. */
+/* Returns the length of a value's source text in bytes. */
 size_t json_length(const char *value);
 
-/* Adds a value to *out as it is written. */
+/* Appends a value's source text to `out`. */
 void json_copy_raw(const char *value, struct text *out);

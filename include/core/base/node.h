@@ -1,7 +1,7 @@
-/* Nodes, and sets of them.
+/* Node IDs and node sets.
  *
- * A node is a number from 0, shown as "A"; the lower number is the better candidate.  The number
- * says nothing about its place on the ring.
+ * A node ID is a 0-based number, displayed as a letter from "A".  A lower ID has higher priority in
+ * elections.  The ID is unrelated to the node's position on the ring.
  */
 #pragma once
 
@@ -11,11 +11,11 @@
 enum {
     NODES_MIN = 2,
     NODES_MAX = 10,
-    NODE_NONE = 0xff, /* "nobody", e.g. voted for none */
+    NODE_NONE = 0xff, /* no node, e.g. no vote cast */
 };
 
-/* A set of nodes as a bitmask; bit i is node i.  A struct, so that a set and a
- * node cannot be swapped. */
+/* A set of nodes; bit i is node i.  Wrapped in a struct so that a set cannot be passed as a node
+ * ID. */
 struct node_set {
     uint16_t bits;
 };
@@ -23,22 +23,22 @@ _Static_assert(NODES_MAX <= 16, "a node_set holds every node");
 
 #define SET_EMPTY ((struct node_set){ 0 })
 
-/* The set that holds only this node.  Requires node < NODES_MAX. */
+/* Returns the set containing only `node`.  Requires node < NODES_MAX. */
 static inline struct node_set set_of(uint8_t node) {
     return (struct node_set){ (uint16_t)(1u << node) };
 }
-/* The first `count` nodes: the whole ring. */
+/* Returns the set of nodes 0 to count - 1. */
 static inline struct node_set set_all(uint8_t count) {
     return (struct node_set){ (uint16_t)((1u << count) - 1u) };
 }
-/* Is the node in the set?  NODE_NONE is in no set, so it may be asked for. */
+/* Returns true if `node` is in the set.  Accepts NODE_NONE, which is in no set. */
 static inline bool set_has(struct node_set set, uint8_t node) {
-    /* No branch: gcc 14 would copy the caller's code for node >= NODES_MAX, and then report the
-     * array accesses in that unreachable copy. */
+    /* Branch-free: otherwise gcc 14 duplicates the caller's code for node >= NODES_MAX and warns
+     * about array accesses in that unreachable copy. */
     const unsigned is_node = node < NODES_MAX;
     return (((unsigned)set.bits >> (node % 32)) & is_node) != 0;
 }
-/* NODE_NONE for the empty set. */
+/* Returns the lowest node in the set, or NODE_NONE if it is empty. */
 static inline uint8_t set_first(struct node_set set) {
     for (uint8_t i = 0; i < NODES_MAX; i++) {
         if ((set.bits >> i & 1u) != 0)
@@ -46,29 +46,27 @@ static inline uint8_t set_first(struct node_set set) {
     }
     return NODE_NONE;
 }
-/* Removes the first node and returns it.  Requires that the set is not empty. */
+/* Removes and returns the lowest node.  The set must not be empty. */
 static inline uint8_t set_pop(struct node_set *set) {
     const uint8_t first = (uint8_t)__builtin_ctz(set->bits);
     set->bits &= (uint16_t)(set->bits - 1u);
     return first;
 }
-/* Returns a copy that has the node.  Requires node < NODES_MAX. */
+/* Returns the set with `node` added.  Requires node < NODES_MAX. */
 static inline struct node_set set_with(struct node_set set, uint8_t node) {
     return (struct node_set){ (uint16_t)(set.bits | 1u << node) };
 }
-/* Returns a copy that lacks the node.  Requires node < NODES_MAX. */
+/* Returns the set with `node` removed.  Requires node < NODES_MAX. */
 static inline struct node_set set_without(struct node_set set, uint8_t node) {
     return (struct node_set){ (uint16_t)(set.bits & ~(1u << node)) };
 }
-/* The nodes that are in both sets. */
 static inline struct node_set set_intersect(struct node_set a, struct node_set b) {
     return (struct node_set){ (uint16_t)(a.bits & b.bits) };
 }
-/* The nodes that are in either set. */
 static inline struct node_set set_union(struct node_set a, struct node_set b) {
     return (struct node_set){ (uint16_t)(a.bits | b.bits) };
 }
-/* The nodes of `a` that are not in `b`. */
+/* Returns the nodes of `a` that are not in `b`. */
 static inline struct node_set set_minus(struct node_set a, struct node_set b) {
     return (struct node_set){ (uint16_t)(a.bits & ~b.bits) };
 }
@@ -82,7 +80,7 @@ static inline uint8_t set_count(struct node_set set) {
     return (uint8_t)__builtin_popcount(set.bits);
 }
 
-/* The node's name: 'A' for 0.  Requires node < NODES_MAX. */
+/* Returns 'A' for node 0, and so on.  Requires node < NODES_MAX. */
 static inline char node_letter(uint8_t node) {
     return (char)('A' + node);
 }

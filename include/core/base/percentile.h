@@ -1,13 +1,13 @@
-/* A percentile is the least value that more than this share of all values does not exceed.
- * It is always a value that was measured, so of two in the middle the median is the worse. */
+/* Percentiles without interpolation: the result is always a measured value.  The median of an even
+ * number of values is the higher of the middle two. */
 #pragma once
 
 #include <stdint.h>
 
 enum { PERCENTILE_MEDIAN = 50 };
 
-/* Returns its index among `count` values in rising order, or 0 if there are none.  `percent` is
- * from 1 to 99. */
+/* Returns the index of a percentile (1 to 99) among `count` values sorted in ascending order, or 0
+ * if there are none. */
 static inline uint64_t percentile_index(uint64_t count, uint64_t percent) {
     return count * percent / 100;
 }

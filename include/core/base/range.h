@@ -1,14 +1,14 @@
-/* Ranges of numbers, and the parts into which work is divided. */
+/* Number ranges and shard numbers. */
 #pragma once
 
 #include <stdint.h>
 
-/* A..B; A alone is A..A. */
+/* An inclusive range, written A..B; a single A means A..A. */
 struct number_range {
     uint64_t first, last;
 };
 
-/* I/N: the I-th of N parts, counted from 1. */
+/* Shard I of N, written I/N.  The index is 1-based. */
 struct shard_number {
     uint64_t index, count;
 };

@@ -1,8 +1,8 @@
-/* The reader of one line, for scenarios, the prompt, scripts and the other small languages.
+/* A word-by-word parser for one line of a scenario, the prompt or a script.
  *
- * Each reader_x() either consumes an x and returns true, or notes that an x was wanted and returns
- * false.  The list of what was wanted then gives both the error message and the completions.  Once
- * the reader has failed, it reads nothing more.
+ * Each reader_x() either consumes an x and returns true, or records that an x was expected and
+ * returns false.  The expected items are used for error messages and tab completion.  After an
+ * error, all further reads fail.
  */
 #pragma once
 
@@ -18,11 +18,11 @@ enum { STATEMENT_MESSAGE_BYTES = 576, READER_EXPECTED_MAX = 64 };
 #define STATEMENT_DURATION_MAX_US (INT64_C(1000000) * US_PER_S)
 
 struct statement_error {
-    uint32_t line, column; /* from 1, in characters; only the errors of a file have a line */
+    uint32_t line, column; /* 1-based, in characters; `line` is set only for files */
     char message[STATEMENT_MESSAGE_BYTES];
 };
 
-/* What would have been accepted. */
+/* An item that would have been accepted at the current word. */
 struct expected {
     enum expected_kind {
         EXPECTED_WORD,
@@ -31,93 +31,92 @@ struct expected {
         EXPECTED_VALUE,
         EXPECTED_END
     } kind;
-    const char *text; /* the word itself; for the others their name in messages */
+    const char *text; /* the literal word, or a description for messages */
 };
 
 struct reader {
     const char *text;            /* borrowed */
     size_t length;               /* without the comment and trailing blanks */
-    size_t word_start, word_end; /* the current word; at == length: there is none */
-    uint8_t node_count;          /* how many letters are node names */
+    size_t word_start, word_end; /* the current word; word_start == length at the end of the line */
+    uint8_t node_count;
     bool failed;
-    struct statement_error error; /* once it has failed */
+    struct statement_error error; /* valid if `failed` */
     int expected_count;
     struct expected expected[READER_EXPECTED_MAX];
-    struct node_set used_nodes;      /* these may not be named again */
-    uint16_t node_column[NODES_MAX]; /* where each node was first named; 0: nowhere */
+    struct node_set used_nodes;      /* nodes already read; reading one again is an error */
+    uint16_t node_column[NODES_MAX]; /* where each node first appeared, or 0 */
 };
 
-/* Starts at the first word of a line, without its comment.  It fails at once if the line is not
- * UTF-8 or has control characters. */
+/* Starts reading a line at its first word, ignoring any comment.  Fails immediately if the line is
+ * not UTF-8 or contains control characters. */
 void reader_init(struct reader *self, const char *text, size_t length, uint8_t nodes);
 
-/* Is a word left?  This and the next three functions consume nothing. */
+/* Returns true if a word is left.  This and the next three functions consume nothing. */
 bool reader_has_word(const struct reader *self);
 
-/* The column of the current word, in characters from 1. */
+/* Returns the 1-based column of the current word, in characters. */
 uint32_t reader_column(const struct reader *self);
 
-/* Is the current word `word`? */
 bool reader_word_equals(const struct reader *self, const char *word);
-bool reader_starts_with_any(const struct reader *self,
-                            const char *characters); /* with any of these */
+bool reader_starts_with_any(const struct reader *self, const char *characters);
 
-/* Reads one literal word, or several that blanks separate ("no leader").  Once the first has
- * matched, it is an error if the others do not follow. */
+/* Reads a literal word or a space-separated phrase ("no leader").  Once the first word matches, the
+ * others are mandatory. */
 bool reader_word(struct reader *self, const char *phrase);
-int reader_choice(struct reader *self, const char *const *words, int count); /* an index, or -1 */
-size_t reader_any_word(struct reader *self, const char **word); /* its length; 0: there is none */
+/* Returns the index, or -1. */
+int reader_choice(struct reader *self, const char *const *words, int count);
+/* Returns the length, or 0 if no word is left. */
+size_t reader_any_word(struct reader *self, const char **word);
 
-/* Reads a node's letter; it is an error if that node is in `used_nodes` already. */
+/* Reads a node letter.  Fails if the node is already in `used_nodes`. */
 bool reader_node(struct reader *self, uint8_t *out);
 
 /* Reads a duration such as "200ms", of at most STATEMENT_DURATION_MAX_US. */
 bool reader_duration(struct reader *self, int64_t *out_us);
 
-/* Reads a duration that may also count timers of the protocol: "2P". */
+/* Reads a duration that may also be a multiple of a protocol timer, such as "2P". */
 bool reader_symbolic_duration(struct reader *self, struct duration *out);
-/* Reads a point in time: "2s", or "+200ms", which is *relative. */
+/* Reads an absolute time ("2s") or a relative time ("+200ms"). */
 bool reader_time(struct reader *self, struct duration *out, bool *relative);
 
-/* Reads the step of a clock, such as "+1h" or "-90s": not 0, and at most 10000 days. */
+/* Reads a nonzero clock offset of at most 10000 days, such as "+1h" or "-90s". */
 bool reader_offset(struct reader *self, int64_t *out_us);
 
-/* Reads a percentage from 0 to 100, as parts in a million. */
+/* Reads a percentage from 0 to 100, as parts per million. */
 bool reader_percent(struct reader *self, uint32_t *out_ppm);
-/* Reads an integer from min to max.  `description` names it in messages, and is in static storage:
- * "a term from 1 to 9". */
+/* Reads an integer from min to max.  `description` is a static string for messages, such as "a term
+ * from 1 to 9". */
 bool reader_int(struct reader *self, const char *description, int64_t min, int64_t max,
                 int64_t *out);
 
-/* Reads an unsigned number of 64 bits, decimal or 0x... */
+/* Reads an unsigned 64-bit number, decimal or 0x... */
 bool reader_seed(struct reader *self, uint64_t *out);
-/* Copies a word into out[0, bytes).  It may become part of a file's name, so it must not choose a
- * folder, hide the file, or hold the `%` of a pattern. */
+/* Reads a word that is safe as part of a file name: no path separator, no `%` and no leading
+ * dot. */
 bool reader_file_name(struct reader *self, char *out, size_t bytes);
-/* Copies a text in double quotes into out[0, bytes), without them.  A backslash escapes the next
- * character.  The text must not be empty. */
+/* Reads a non-empty double-quoted string into `out`, without the quotes.  A backslash escapes the
+ * next character. */
 bool reader_quoted(struct reader *self, char *out, size_t bytes);
-bool reader_rest_of_line(struct reader *self, char *out, size_t bytes); /* the rest of the line */
+bool reader_rest_of_line(struct reader *self, char *out, size_t bytes);
 
-/* Writes a blank, and the string as reader_quoted() reads it. */
+/* Appends a space and the string, quoted for reader_quoted(). */
 void reader_print_quoted(const char *string, struct text *out);
 
-/* Reads a small letter and more of them, digits, `-` and `_`.  what: as for reader_int(). */
+/* Reads a word matching [a-z][a-z0-9_-]*.  `description` is as for reader_int(). */
 bool reader_identifier(struct reader *self, const char *description, char *out, size_t bytes);
 
-/* Copies the rest of the line, which must be a JSON object whose "type" is a string that is not
- * empty. */
+/* Reads the rest of the line, which must be a JSON object with a non-empty string "type". */
 bool reader_json_message(struct reader *self, char *out, size_t bytes);
-/* Returns true if the line ends here without an error; fails if a word is left. */
+/* Returns true at the end of an error-free line; fails if a word is left. */
 bool reader_end(struct reader *self);
 
-/* These record an error at the current word and return false; only the first error of a line is
- * kept.  reader_fail() makes its message from what was wanted. */
+/* Records an error at the current word, listing the expected items, and returns false.  Only the
+ * first error of a line is kept. */
 bool reader_fail(struct reader *self);
-/* Records this message, which is copied, as the error at the current word.  Returns false. */
+/* Like reader_fail(), with a copy of `message`. */
 bool reader_fail_with(struct reader *self, const char *message);
-/* Records a formatted message as the error at the current word.  Returns false. */
+/* Like reader_fail(), with a formatted message. */
 bool reader_failf(struct reader *self, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
-/* "one of kill, revive, ..." */
+/* Appends the expected items: "one of kill, revive, ..." */
 void reader_describe_expected(const struct reader *self, struct text *out);

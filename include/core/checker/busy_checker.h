@@ -1,4 +1,4 @@
-/* Decides which failures of a run a busy machine can explain. */
+/* Decides which failures of a run may have been caused by an overloaded machine. */
 #pragma once
 
 #include <stdbool.h>
@@ -9,58 +9,60 @@
 
 struct monitor;
 
-/* The failure that says most about a run: see main_failure_rank() in monitor.c. */
+/* The most significant failure of a run; see main_failure_rank() in monitor.c. */
 struct main_failure {
     int rank; /* 0: nothing has failed */
     bool is_violation;
-    uint8_t property; /* of a violation */
-    uint32_t line;    /* of an expectation in its scenario; 0: it was typed */
-    uint8_t node;     /* whose program has failed, or NODE_NONE, */
-    bool has_exited;  /* and whether by exiting */
+    uint8_t property; /* if is_violation */
+    uint32_t line;    /* scenario line of an expectation; 0 if entered interactively */
+    uint8_t node;     /* the node whose program failed, or NODE_NONE */
+    bool has_exited;  /* that program exited */
 };
 
-/* What has outlasted a time limit, if the run shows for how much longer it goes on. */
+/* The condition that exceeded a time limit.  It determines how the overrun is measured. */
 enum overdue_kind {
-    OVERDUE_UNTRACKED, /* no event tells more about it */
+    OVERDUE_UNTRACKED, /* the overrun cannot be measured */
     OVERDUE_FIRST_LEADER,
     OVERDUE_OUTAGE,
     OVERDUE_OVERLAP,           /* two nodes claim to lead */
-    OVERDUE_SPLIT_BRAIN_TOTAL, /* two are seen to act, and all such times are added up */
+    OVERDUE_SPLIT_BRAIN_TOTAL, /* total time with two active leaders */
 };
 
-/* A failure that hangs on what did or did not happen within a span of time. */
+/* A failure that depends on timing within an interval. */
 struct timed_failure {
     struct main_failure failure;
     struct missed_limit miss;
     enum overdue_kind overdue;
-    int64_t uncounted_us; /* of a total: what it was before the limit began to count */
+    int64_t uncounted_us; /* for a total: its value before the limit applied */
 };
 
-/* An empty span: no waiting can explain the failure. */
+/* An empty interval: machine load cannot explain the failure. */
 #define TIMED_FAILURE_CERTAIN ((struct timed_failure){ .overdue = OVERDUE_UNTRACKED })
-/* Returns the span of a limit of this length, which was missed at until_us. */
+/* Returns the timed failure for a limit of limit_us that expired at until_us. */
 struct timed_failure timed_failure_from_limit(int64_t limit_us, int64_t until_us,
                                               enum overdue_kind overdue);
 
-enum { TIMED_FAILURES_MAX = 16 }; /* of older ones only the judgement is kept */
+enum { TIMED_FAILURES_MAX = 16 }; /* older failures are classified for good */
 
-/* Part of struct monitor; it begins as zeroes. */
+/* Part of struct monitor; zero-initialized. */
 struct busy_checker {
-    struct main_failure certain;   /* the main one of those that no waiting will explain */
-    struct main_failure uncertain; /* the main one of older ones that waiting has explained */
-    int64_t error_from_us, error_until_us; /* the span of the last EVENT_ERROR */
+    struct main_failure certain; /* main failure that load cannot explain */
+    /* Main failure that load explains, of those evicted from `timed`. */
+    struct main_failure uncertain;
+    int64_t error_from_us, error_until_us; /* interval of the last EVENT_ERROR */
     int count;
     struct timed_failure timed[TIMED_FAILURES_MAX]; /* oldest first */
 };
 
-/* Takes the EXPECT or VIOLATION event that fails the run as `failure`. */
+/* Records an EVENT_EXPECT or EVENT_VIOLATION that fails the run. */
 void busy_checker_add_failure(struct monitor *monitor, const struct event *event,
                               const struct main_failure *failure);
-/* Takes any event, after the state has.  Returns whether the judgement may have changed. */
+/* Handles an event already applied to the state.  Returns true if the classification may have
+ * changed. */
 bool busy_checker_event(struct monitor *monitor, const struct event *event);
-/* Returns until when a run should go on, to give a limit that had begun by planned_end_us the time
- * which waiting has taken from it; or TIME_PAST. */
+/* Returns until when the run should continue, to compensate limits that started by planned_end_us
+ * for time lost to machine load.  Returns TIME_PAST if there is no need. */
 int64_t busy_checker_pending_until_us(const struct monitor *monitor, int64_t planned_end_us);
-/* Requires a failure.  Sets *out to the main one, and returns whether that is certain: a busy
- * machine cannot explain it.  One that is certain is preferred to all that are not. */
+/* Sets *out to the main failure, preferring a certain one.  Returns true if it is certain, meaning
+ * that machine load cannot explain it.  Requires at least one failure. */
 bool busy_checker_main_failure(const struct monitor *monitor, struct main_failure *out);

@@ -1,4 +1,4 @@
-/* The judge of the properties that are the same for every kind of node. */
+/* Checks the properties that apply to every subject. */
 #pragma once
 
 #include <stdbool.h>
@@ -7,30 +7,29 @@
 #include "core/base/node.h"
 #include "core/trace/event.h"
 
-enum { IN_FLIGHT_MAX = 8192 }; /* more than all pipes and inboxes of ten nodes hold */
+enum { IN_FLIGHT_MAX = 8192 }; /* exceeds the capacity of all pipes and inboxes of ten nodes */
 
 struct channel_checker {
-    uint64_t last_id;                              /* ids rise in the order of sending */
-    uint64_t last_delivered[NODES_MAX][NODES_MAX]; /* [from][to], without reordered messages */
+    uint64_t last_id;                              /* IDs increase in send order */
+    uint64_t last_delivered[NODES_MAX][NODES_MAX]; /* [from][to], excluding reordered messages */
     uint32_t in_flight_count, ended_count;
     struct in_flight_message {
         uint64_t id;
-        uint32_t generation; /* of its link when it was sent */
+        uint32_t generation; /* link generation at send time */
         uint8_t from, to;
         bool reordered;
-        bool ended;             /* the slot is not freed yet */
+        bool ended;             /* delivered or lost, but not yet compacted away */
     } in_flight[IN_FLIGHT_MAX]; /* [0, in_flight_count + ended_count), sorted by id */
 };
 
 struct monitor;
 
-/* The monitor calls the following.  They add the violations that they find to monitor->found. */
+/* Monitor hooks.  They add violations to monitor->found. */
 
-/* Judges an event against the state as it was before the event. */
+/* Checks an event before it is applied to the state. */
 void common_checker_before(struct monitor *monitor, const struct event *event);
-/* Checks the deadlines up to now_us, against the state as it has been since the last event.
- * Outages count once the cluster has started. */
+/* Checks the deadlines up to now_us.  Outages count only once the cluster has started. */
 void common_checker_time(struct monitor *monitor, int64_t now_us);
-/* Returns until when the run must go on to decide an outage that had begun by planned_end_us;
- * TIME_PAST if it need not go on. */
+/* Returns until when the run must continue to decide an outage that began by planned_end_us, or
+ * TIME_PAST. */
 int64_t common_checker_pending_until_us(const struct monitor *monitor, int64_t planned_end_us);

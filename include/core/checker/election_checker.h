@@ -1,4 +1,4 @@
-/* Judges a run by the rules and the timers of the built-in election. */
+/* The struct subject_checker of the built-in election. */
 #pragma once
 
 struct subject_checker;

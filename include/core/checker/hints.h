@@ -1,4 +1,5 @@
-/* Hints at why nodes that report their roles have failed.  Each returns whether it wrote one. */
+/* Hints about the likely cause of a failure, for nodes that report their own roles.  Each function
+ * returns true if it wrote a hint. */
 #pragma once
 
 #include <stdbool.h>
@@ -7,12 +8,12 @@
 
 struct monitor;
 
-/* If nobody was ever elected but a node has reported a role like "master", explains that only
- * "leader" counts. */
+/* Explains that only the role "leader" counts, if no leader was elected but a node reported a role
+ * such as "master". */
 bool hint_misnamed_role(const struct monitor *monitor, struct text *out);
-/* If a leader was missed among nodes that may have no vote, tells how to say who votes. */
+/* Explains how to specify the voters, if non-voting nodes may be the reason that no leader was
+ * elected. */
 bool hint_non_voters(const struct monitor *monitor, struct text *out);
-/* Gives the first of all hints that applies.  A program shows that it leads by reporting its role,
- * or by sending the type of message that --set leader-sends names.  If that never happened, the
- * last hint lists the types that were sent. */
+/* Writes the first hint that applies.  As a last resort, lists the message types that were sent, if
+ * no node reported a role or sent the type given by --set leader-sends. */
 bool hint_for_program(const struct monitor *monitor, struct text *out);

@@ -1,4 +1,4 @@
-/* The judge of L1 (recovery), L2 (start) and L3 (stability) for the built-in election. */
+/* Checks the recovery, first election and stability properties of the built-in election. */
 #pragma once
 
 #include <stdbool.h>
@@ -7,31 +7,30 @@
 #include "core/trace/event.h"
 
 struct liveness_checker {
-    bool is_enabled;             /* policy and timers allow it */
-    bool has_link_faults;        /* the last command left a fault on some link */
-    bool is_partial_partition;   /* in this phase */
-    bool is_stability_suspended; /* L3 (stability) waits until the agreed leader renews */
-    uint8_t agreed_leader;       /* the leader agreed on in this phase, or NODE_NONE */
-    uint8_t stable_leader;       /* the leader that must keep leading, or NODE_NONE */
-    int64_t deadline_us;         /* of L1 (recovery); TIME_NEVER: not judged, or met */
+    bool is_enabled;             /* the quorum policy and the timers allow these checks */
+    bool has_link_faults;        /* after the last command */
+    bool is_partial_partition;   /* the current phase has one-way or partial cuts */
+    bool is_stability_suspended; /* until the agreed leader renews its lease */
+    uint8_t agreed_leader;       /* in the current phase, or NODE_NONE */
+    uint8_t stable_leader;       /* must remain the leader; or NODE_NONE */
+    int64_t deadline_us;         /* for recovery; TIME_NEVER if met or not checked */
     int64_t bound_us;            /* the time allowed up to deadline_us */
-    int64_t recover_us;          /* the user's limit for L1 (recovery); 0: none */
-    int64_t leader_due_us;       /* when that is next checked, while there is a deadline_us */
-    int64_t start_deadline_us;   /* of L2 (start); TIME_NEVER: over */
-    int64_t max_delay_us;        /* the longest extra delay ever set */
+    int64_t recover_us;          /* the user's recovery limit, or 0 */
+    int64_t leader_due_us;       /* next check of recover_us, while deadline_us is set */
+    int64_t start_deadline_us;   /* for the first election; TIME_NEVER when decided */
+    int64_t max_delay_us;        /* longest delay ever injected */
     int64_t drained_us;          /* by then all delayed messages have arrived */
-    int64_t idle_until_us;       /* before then, neither time nor a message changes anything here */
+    int64_t idle_until_us;       /* until then, time and messages need no checks */
     int64_t crash_us;            /* the last stop, or TIME_PAST */
 };
 
 struct monitor;
 
-/* The monitor calls the following.  They add the violations that they find to monitor->found. */
+/* Monitor hooks.  They add violations to monitor->found. */
 
-/* Sets up monitor->liveness from monitor->header.  Call the other two only if it is `is_enabled`.
- */
+/* Initializes monitor->liveness.  Call the other two functions only if `is_enabled` is set. */
 void liveness_checker_init(struct monitor *monitor);
-/* Checks the deadlines up to found.t_us, against the state as it has been since the last event. */
+/* Checks the deadlines up to monitor->found.t_us. */
 void liveness_checker_time(struct monitor *monitor);
-/* Judges an event that the state already includes. */
+/* Checks an event already applied to the state. */
 void liveness_checker_event(struct monitor *monitor, const struct event *event);

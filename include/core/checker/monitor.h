@@ -1,9 +1,9 @@
-/* Checks the properties of a run (PROPERTIES in trace/property.h), event by event.
+/* The monitor checks the properties of a run (PROPERTIES in trace/property.h), event by event.
  *
- * Every run and replay feeds its events to a monitor.  It numbers and counts them, folds
- * them into the state and passes them on, each violation right after the event that caused it,
- * or at the time at which its deadline passed.
- * Pure and fixed-size.  Times are cluster time in microseconds.
+ * Every run and replay feeds its events to a monitor, which numbers and counts them, applies them
+ * to the state and forwards them.  A violation is emitted right after the event that caused it, or
+ * at the time its deadline expired.  The monitor does no I/O and has a fixed size.  Times are
+ * cluster time in microseconds.
  */
 #pragma once
 
@@ -27,33 +27,34 @@
 #include "core/trace/subject.h"
 
 struct monitor {
-    struct event_sink sink;        /* for engines: calls monitor_event() */
-    struct event_sink *downstream; /* borrowed, or NULL; gets each event before `state` changes */
+    struct event_sink sink; /* for engines: calls monitor_event() */
+    /* Borrowed, or NULL; receives each event before `state` changes. */
+    struct event_sink *downstream;
 
-    /* Settings, to be changed after monitor_init().  Bit i is enum property i. */
+    /* Settings; change them after monitor_init().  Bit i is enum property i. */
     uint32_t checked_properties;  /* violations of other properties are dropped; default: all */
-    uint32_t expected_violations; /* the scenario asks for their violation */
-    struct node_set may_exit;     /* programs that may exit without breaking N1 (program) */
-    bool strict_liveness;         /* missed liveness fails a run on threads, too */
+    uint32_t expected_violations; /* properties that the scenario expects to be violated */
+    struct node_set may_exit;     /* may exit without violating the node protocol property */
+    bool strict_liveness;         /* liveness violations also fail a run on threads */
 
     uint64_t seq;                 /* of the last event */
     struct trace_verdict verdict; /* always up to date */
     struct main_failure main_failure;
-    bool is_failure_uncertain; /* something has failed, but a busy machine can explain all of it */
+    bool is_failure_uncertain; /* machine load can explain every failure so far */
     struct busy_checker busy;
     bool has_expected_violation;
-    bool has_error, error_is_exit; /* of the last EVENT_ERROR, */
-    uint8_t error_node;            /* whose it was, */
-    int64_t error_us;              /* and when */
-    char warning[NOTE_BYTES];      /* see NOTE_WARNING */
-    char gave_up[NOTE_BYTES];      /* the text of a NOTE_GAVE_UP, or "" */
-    int64_t gave_up_us;            /* the time of that note */
-    struct node_set damaged;       /* they may exit over their disks; the subject's judges set it */
-    int64_t exempt_until_us; /* likewise: downtime until then does not count against its limit */
-    PRIVATE_STORAGE(1024);   /* for the subject's judges */
-    struct state state;      /* after all events so far */
+    bool has_error, error_is_exit; /* these and the next two describe the last EVENT_ERROR */
+    uint8_t error_node;
+    int64_t error_us;
+    char warning[NOTE_BYTES]; /* see NOTE_WARNING */
+    char gave_up[NOTE_BYTES]; /* the text of a NOTE_GAVE_UP, or "" */
+    int64_t gave_up_us;       /* the time of that note */
+    struct node_set damaged;  /* may exit because of disk damage; set by the subject's checker */
+    int64_t exempt_until_us;  /* earlier downtime is not counted; set by the subject's checker */
+    PRIVATE_STORAGE(1024);    /* for the subject's checker */
+    struct state state;       /* after all events so far */
 
-    /* The rest belongs to the judges. */
+    /* Private to the checkers. */
     struct trace_header header;
     struct violations found;    /* for the current event */
     int64_t reported_outage_us; /* when the last reported outage began, or TIME_PAST */
@@ -64,36 +65,37 @@ struct monitor {
     struct channel_checker channel;
 };
 
-/* Prepares for a run.  The header is copied; `downstream` is borrowed, and may be NULL. */
+/* Initializes the monitor.  The header is copied; `downstream` is borrowed and may be NULL. */
 void monitor_init(struct monitor *self, const struct trace_header *header,
                   struct event_sink *downstream);
-/* The next event; it gets the next sequence number.  The same fact is reported only once. */
+/* Processes the next event and assigns its sequence number.  Each violation is reported once. */
 void monitor_event(struct monitor *self, const struct event *event);
-/* Time has reached now_us without another event: checks the deadlines.  Returns the next time at
- * which one can be missed if nothing happens, or TIME_NEVER.  A violation has the same time
- * whenever it is found, so a caller that is in no hurry may ignore that. */
+/* Checks the deadlines up to now_us.  Returns the next deadline, or TIME_NEVER.  A violation's
+ * timestamp does not depend on when it is detected, so callers may ignore the result. */
 int64_t monitor_check_deadlines(struct monitor *self, int64_t now_us);
-/* Adds a violation that the events alone do not show. */
+/* Adds a violation that cannot be derived from the events. */
 void monitor_add_violation(struct monitor *self, const struct violation *violation);
-/* An event that has been through a monitor before: counts and folds it, but passes nothing on.  Its
- * violations are in the trace already. */
+/* Counts and applies a recorded event, but forwards nothing: its violations are already in the
+ * trace. */
 void monitor_replay(struct monitor *self, const struct event *event);
 
-/* How long a run must continue, without new commands, to decide what was open at planned_end_us:
- * two nodes have just begun to lead, say.  Ask again after each event.  TIME_PAST: nothing is open.
- */
+/* Returns until when a run must continue, without new commands, to decide the checks pending at
+ * planned_end_us, such as a leader overlap that has just begun.  Returns TIME_PAST if none is
+ * pending.  Call it again after each event. */
 int64_t monitor_pending_until_us(const struct monitor *self, int64_t planned_end_us);
-/* Tells which properties could not be judged in a run that ends at now_us, and why. */
+/* Returns the properties that could not be checked in a run ending at now_us, with the reasons. */
 struct unchecked monitor_unchecked(const struct monitor *self, int64_t now_us);
-/* Does this VIOLATION event fail the run?  Not if it was expected, nor if it is of the liveness of
- * the built-in election on threads, which depends on the machine's load.  strict_liveness makes
- * that fail, too. */
+/* Returns true if this EVENT_VIOLATION fails the run.  An expected violation does not.  Nor does a
+ * liveness violation of the built-in election on threads, which depends on machine load, unless
+ * strict_liveness is set. */
 bool monitor_violation_fails_run(const struct monitor *self, const struct event *violation);
-/* Explains what may be behind a failure, such as a misnamed role.  False: there is no hint. */
+/* Writes a likely cause of a failure, such as a misnamed role.  Returns false if there is no
+ * hint. */
 bool monitor_hint(const struct monitor *self, struct text *out);
-/* Has any node sent a message with this type of the subject's own? */
+/* Returns true if any node has sent a message of this subject-defined type. */
 bool monitor_has_sent(const struct monitor *self, const char *type);
-/* Does the event only comment on the run?  It breaks nothing, but shows that time has passed. */
+/* Returns true for events that only annotate the run.  They violate nothing, but do advance
+ * time. */
 static inline bool monitor_is_annotation(const struct event *event) {
     return event->kind == EVENT_EXPECT || event->kind == EVENT_VIOLATION;
 }

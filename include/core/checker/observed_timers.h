@@ -1,4 +1,4 @@
-/* The heartbeat interval and the election timeout of programs, as far as a run has shown them. */
+/* Estimates the heartbeat interval and election timeout of programs from their messages. */
 #pragma once
 
 #include <stdbool.h>
@@ -8,24 +8,26 @@
 #include "core/trace/event.h"
 #include "core/trace/state.h"
 
-/* It begins all zero.  A time of 0 is not known. */
+/* Zero-initialized.  A time of 0 means unknown. */
 struct observed_timers {
-    int64_t heartbeat_us; /* the longest time between two messages of a leader to one node */
-    int64_t timeout_us;   /* the shortest silence of a lost leader after which a node has acted */
+    int64_t heartbeat_us; /* longest gap between two messages from a leader to one node */
+    int64_t timeout_us;   /* shortest time from losing the leader until a node acted */
     uint64_t last_id;     /* of the last message of any node */
 
     struct observed_node {
-        uint64_t last_leader_id;    /* messages up to this one were sent before it ceased to lead */
-        int64_t sent_us[NODES_MAX]; /* when it last sent to each, if it has led ever since */
-        int64_t leader_contact_us;  /* when it got its last message, if that was a leader's */
-        bool timer_fired;           /* its timer has fired since that message */
+        /* Its messages up to this ID were sent before it stopped leading. */
+        uint64_t last_leader_id;
+        int64_t sent_us[NODES_MAX]; /* last send to each node during its current leadership */
+        int64_t leader_contact_us;  /* arrival of its last message, if that came from a leader */
+        bool timer_fired;           /* since its last received message */
     } node[NODES_MAX];
 };
 
-/* Takes an event that the state includes.  Only `healthy` nodes keep to their timers. */
+/* Handles an event already applied to the state.  Only the timers of `healthy` nodes are
+ * measured. */
 void observed_timers_event(struct observed_timers *self, const struct state *state,
                            struct node_set healthy, const struct event *event);
 
-/* Is it known that the next heartbeat is answered before any election timeout, if a round trip
- * takes so long? */
+/* Returns true if, with this round-trip time, the reply to the next heartbeat is known to arrive
+ * before any election timeout. */
 bool observed_timers_tolerate(const struct observed_timers *self, int64_t round_trip_us);

@@ -1,4 +1,4 @@
-/* The judge of other people's programs, by what they report. */
+/* Checks external programs, based on what they report. */
 #pragma once
 
 #include <stdbool.h>
@@ -12,100 +12,102 @@
 #include "core/trace/event.h"
 #include "core/trace/overlap_sum.h"
 
-/* Two nodes lead for about one hop when the best one returns; real machines are slower. */
+/* Two leaders overlap for about one hop when the highest-priority node returns; real machines are
+ * slower. */
 enum { OVERLAP_HOPS = 3 };
 #define OVERLAP_MIN_US (25 * US_PER_MS)
 
-enum { CLAIMS_MAX = 32 }; /* open at once; further ones are not judged */
+enum { CLAIMS_MAX = 32 }; /* open claims; further ones are not checked */
 
 struct program_checker {
-    int64_t overlap_us; /* how long two nodes without terms may both lead */
-    bool has_reports;   /* some node has reported its state, or stored a value */
-    bool reports_term;  /* a durable one */
+    int64_t overlap_us; /* maximum time with two leaders that have no terms */
+    bool has_reports;   /* some node has reported its state or stored a value */
+    bool reports_term;  /* a durable term */
     bool reports_lease, reports_leader;
-    struct node_set lost_data;            /* the nodes that may have lost their data at some time */
-    char misnamed_role[EVENT_WORD_BYTES]; /* a role that probably should be `leader` */
+    struct node_set lost_data;            /* nodes that may have lost their data at some time */
+    char misnamed_role[EVENT_WORD_BYTES]; /* a role that probably means `leader` */
     int64_t last_fault_us;                /* the last fault, start or stop */
-    int64_t leaderless_from_us; /* since when no leader serves a majority; TIME_NEVER: one does */
-    int64_t reported_leaderless_us; /* the start of the leaderless time that has been reported */
-    bool could_elect;               /* state_can_elect(), as of the last event that can change it */
-    int64_t can_elect_since_us;     /* when a change of the voters last made that true */
-    bool reports_candidate;         /* some node has been one */
-    struct node_set past_candidates; /* the nodes that have ever been a candidate or the leader */
-    struct node_set suspected_non_voters; /* they may have no vote; see hint_non_voters() */
-    bool elects_without_majority; /* some node has led before it had heard from a majority */
-    bool overlap_was_partitioned; /* two leaders that cannot reach each other have broken S2 */
+    int64_t leaderless_from_us;      /* since when no leader serves a majority, or TIME_NEVER */
+    int64_t reported_leaderless_us;  /* start of the last reported leaderless period */
+    bool could_elect;                /* cached state_can_elect() */
+    int64_t can_elect_since_us;      /* when a voter change last made an election possible */
+    bool reports_candidate;          /* some node has been a candidate */
+    struct node_set past_candidates; /* nodes that have ever been candidate or leader */
+    struct node_set suspected_non_voters; /* see hint_non_voters() */
+    bool elects_without_majority;         /* a node led before receiving from a majority */
+    bool overlap_was_partitioned;         /* two overlapping leaders could not reach each other */
     enum {
         STUCK_NONE,
         STUCK_ONE_WAY,
         STUCK_PARTIAL
-    } stuck_partition; /* the cuts when L1 was last broken */
-    /* The times in which some two nodes lead that overlap_us applies to. */
+    } stuck_partition; /* at the last recovery violation */
+    /* The periods with two leaders to which overlap_us applies. */
     struct overlap_tracker {
         struct overlap_sum sum;
         int64_t fault_us;
-        int64_t from_us, until_us; /* of the latest; it goes on until a lease ends, or an event */
-        bool is_reported;          /* since that fault */
+        int64_t from_us, until_us; /* the latest overlap */
+        bool is_reported;          /* since fault_us */
     } overlap;
     int claim_count;
-    /* For S6 (known leader): a node says it follows a leader that has not yet said it leads. */
+    /* A node reports following a leader that has not yet reported leading (known leader
+     * property). */
     struct follow_claim {
         uint8_t follower, leader;
         uint8_t other_leader; /* another node that has led the term, or NODE_NONE */
         uint32_t term;        /* or TERM_NONE */
         int64_t claimed_us, due_us;
         uint64_t last_id; /* the last message sent before the claim */
-        uint32_t inbound; /* how many of those are still on their way to the leader */
-        bool may_be_lost; /* the message that would have told the leader may be lost */
+        uint32_t inbound; /* how many of those are still in flight to the leader */
+        bool may_be_lost; /* the message that would inform the leader may be lost */
     } claim[CLAIMS_MAX];
     uint64_t last_id; /* of all messages sent so far */
     struct program_checker_node {
-        uint32_t term;       /* the last durable one it reported, or TERM_NONE */
-        uint32_t min_term;   /* the one that it must not fall below, or TERM_NONE */
-        int64_t confirm_us;  /* when the report of a poll will count, or TIME_NEVER */
-        bool has_disk_fault; /* now */
-        bool has_stored;     /* ever */
-        bool disk_failed;    /* since it last stored something */
-        bool restarted;      /* and has reported no term since */
+        uint32_t term;      /* last durable term reported, or TERM_NONE */
+        uint32_t min_term;  /* the term must not fall below this; or TERM_NONE */
+        int64_t confirm_us; /* when a polled report is confirmed, or TIME_NEVER */
+        bool has_disk_fault;
+        bool has_stored;
+        bool disk_failed; /* since its last store */
+        bool restarted;   /* and has reported no term since */
         bool is_hung,
-            hung_after_send;        /* waits for its disk; in an answer that has sent a message */
-        bool ever_led;              /* with or without a term */
-        bool maybe_ever_led;        /* it died while answering, perhaps before it could say so */
-        bool maybe_led_any;         /* and its last message had no term */
-        struct term_set maybe_led;  /* terms it may have led without saying so */
+            hung_after_send; /* blocked on its disk; after sending a message in the same response */
+        bool ever_led;       /* with or without a term */
+        bool maybe_ever_led; /* crashed during a response, perhaps before reporting leadership */
+        bool maybe_led_any;  /* the same, and its last message had no term */
+        struct term_set maybe_led;  /* terms that it may have led without reporting */
         int64_t sent_us;            /* when it sent its last message */
         uint32_t sent_term;         /* the term in that message */
-        uint32_t inbound;           /* messages on their way to it */
-        int64_t last_loss_us;       /* when it last died, or a message to it was lost */
-        int64_t leading_since_us;   /* since when it leads and is awake, or TIME_NEVER */
-        int64_t lease_us;           /* until when, unless it reports again */
-        struct node_set heard_from; /* the senders of the messages that it has read in this life */
-        struct node_set reported_overlaps; /* it was reported for leading together with these */
+        uint32_t inbound;           /* messages in flight to it */
+        int64_t last_loss_us;       /* when it last crashed or a message to it was lost */
+        int64_t leading_since_us;   /* TIME_NEVER unless leading and not paused */
+        int64_t lease_us;           /* end of its reported lease */
+        struct node_set heard_from; /* senders of the messages received in this incarnation */
+        struct node_set reported_overlaps; /* leaders already reported as overlapping with it */
     } node[NODES_MAX];
 };
 
 struct monitor;
 struct subject_checker;
 
-/* The table of the functions below, with the hints of checker/hints.h. */
+/* The hooks below, with the hints of checker/hints.h. */
 extern const struct subject_checker program_checker_ops;
 
-/* Takes note that a node may have lost its data, so that its terms may begin anew. */
+/* Records that a node may have lost its data, so that its terms may start over. */
 void program_checker_on_data_loss(struct monitor *monitor, uint8_t node_id);
 
-/* The monitor calls the following.  They add the violations that they find to monitor->found. */
+/* Monitor hooks.  They add violations to monitor->found. */
 
-/* Sets up monitor->programs from monitor->header. */
+/* Initializes monitor->programs. */
 void program_checker_init(struct monitor *monitor);
-/* Checks the deadlines up to now_us, against the state as it has been since the last event.
- * Nothing is judged while the cluster is still starting. */
+/* Checks the deadlines up to now_us.  Does nothing while the cluster is starting. */
 void program_checker_time(struct monitor *monitor, int64_t now_us);
-/* Judges an event that the state already includes, also by L3 (stability). */
+/* Checks an event already applied to the state, including for stability. */
 void program_checker_event(struct monitor *monitor, const struct event *event);
-/* Returns the span of time on which a violation hangs. */
+/* Returns the interval on which a violation depends. */
 struct timed_failure program_checker_span(const struct monitor *monitor,
                                           const struct event *violation);
-/* Returns until when the run must go on to decide what was open at planned_end_us, or TIME_PAST. */
+/* Returns until when the run must continue to decide the checks pending at planned_end_us, or
+ * TIME_PAST. */
 int64_t program_checker_pending_until_us(const struct monitor *monitor, int64_t planned_end_us);
-/* Tells which properties could not be judged in a run that ends at now_us, and why. */
+/* Returns the properties that could not be checked in a run ending at now_us, with the reasons. */
 struct unchecked program_checker_unchecked(const struct monitor *monitor, int64_t now_us);

@@ -1,7 +1,7 @@
-/* The judge of the safety properties of the built-in election; safety_checker.c lists them.  The
- * explorer runs it on its own.
+/* Checks the safety properties of the built-in election, listed in safety_checker.c.  The model
+ * checker also uses it, without a monitor.
  *
- * It does not use struct state, so that a mistake there cannot hide a violation.
+ * It does not use struct state, so that a bug there cannot hide a violation.
  */
 #pragma once
 
@@ -18,44 +18,44 @@
 
 struct safety_checker_node {
     uint32_t term;
-    uint8_t vote;                          /* in `term`, or NODE_NONE */
-    uint8_t last_voted_for;                /* by its last vote, or NODE_NONE */
-    int64_t vote_until_us;                 /* the end of that vote */
-    int64_t lease_us;                      /* the end of its lease; TIME_PAST: it holds none */
-    uint32_t lease_term;                   /* the fencing token that its writes must show */
-    struct node_set members;               /* the membership that its lease was counted by */
-    struct node_set reported_overlaps;     /* S2 (single leader) was reported against these */
-    bool is_uncovered_reported;            /* S5 (lease within votes) was reported for it */
-    struct term_set led_terms;             /* terms it has led */
-    struct term_set heartbeat_terms;       /* terms in which it sent a heartbeat */
-    struct term_set write_terms;           /* fencing tokens it has written under */
+    uint8_t vote;                      /* its vote in `term`, or NODE_NONE */
+    uint8_t last_voted_for;            /* or NODE_NONE */
+    int64_t vote_until_us;             /* expiry of that vote */
+    int64_t lease_us;                  /* lease expiry; TIME_PAST: no lease */
+    uint32_t lease_term;               /* the fencing token that its writes must carry */
+    struct node_set members;           /* the membership when its lease was granted */
+    struct node_set reported_overlaps; /* leaders already reported as overlapping with it */
+    bool is_uncovered_reported;        /* a lease within votes violation was reported */
+    struct term_set led_terms;
+    struct term_set heartbeat_terms;
+    struct term_set write_terms;           /* fencing tokens of its writes */
     struct term_set vote_terms[NODES_MAX]; /* [leader]: terms in which it voted for that node */
 };
 
 struct safety_checker {
     uint8_t nodes;
     enum quorum_policy policy;
-    struct node_set members; /* the membership */
+    struct node_set members;
     uint32_t version;
     uint32_t granted_term;     /* the highest granted so far */
-    uint8_t granted_node;      /* to whom; NODE_NONE before the first */
+    uint8_t granted_node;      /* its holder; NODE_NONE before the first grant */
     uint32_t fence_token;      /* the highest fencing token accepted */
-    uint8_t fence_node;        /* whose; NODE_NONE: none yet, or no other node can use it again */
-    struct node_set rescaling; /* after `drift`: VOTE and LEASE follow at once with new times */
+    uint8_t fence_node;        /* its writer; NODE_NONE if none, or if no other node can reuse it */
+    struct node_set rescaling; /* after `drift`: awaiting VOTE and LEASE events with new times */
     struct safety_checker_node node[NODES_MAX];
 };
 
-/* Prepares for the first event of a run.  It keeps no pointer to the header. */
+/* Initializes the checker.  Keeps no pointer to the header. */
 void safety_checker_init(struct safety_checker *self, const struct trace_header *header);
-/* Appends to `out` what the event breaks. */
+/* Checks an event and appends any violations to `out`. */
 void safety_checker_event(struct safety_checker *self, const struct event *event,
                           struct violations *out);
-/* The bytes in use for a ring of this size; a copy may leave out the rest. */
+/* Returns the size of the struct's used prefix for this node count; a copy may omit the rest. */
 static inline size_t safety_checker_bytes(uint8_t nodes) {
     return offsetof(struct safety_checker, node) + nodes * sizeof(struct safety_checker_node);
 }
 
-/* Serves S1 (election safety) for every subject: records that `node` leads `term`.  Returns the
- * other nodes that have led that term, or the empty set if this was already recorded. */
+/* Records that `node` leads `term`, for any subject.  Returns the other nodes that have led that
+ * term, or the empty set if it was already recorded. */
 struct node_set safety_checker_record_leader(struct safety_checker *self, uint8_t node,
                                              uint32_t term);

@@ -1,8 +1,8 @@
-/* How a subject is judged.
+/* The hooks through which a subject checks its properties.
  *
- * The monitor itself checks S7 (channel) and O1 (downtime limit), and leaves the other properties
- * to these functions.  They add violations to monitor->found, and may keep data in monitor->own.  A
- * subject that only adds a property needs no such table: see subject.custom_properties.
+ * The monitor itself checks only the channel and downtime limit properties.  The hooks add
+ * violations to monitor->found and may store data in monitor->private_data.  A subject that only
+ * adds a property needs no hooks; see subject.custom_properties.
  */
 #pragma once
 
@@ -23,36 +23,35 @@
 struct subject_checker {
     /* ---- during the run ---- */
 
-    /* Is called once the monitor is set up. */
+    /* Called after the monitor is initialized. */
     void (*begin)(struct monitor *monitor);
-    /* Judge an event, before and after monitor->state has folded it. */
+    /* Check an event before and after it is applied to monitor->state. */
     void (*before)(struct monitor *monitor, const struct event *event);
     void (*after)(struct monitor *monitor, const struct event *event);
-    /* Checks the deadlines up to now_us, against the state as it has been since the last event. */
+    /* Checks the deadlines up to now_us. */
     void (*time)(struct monitor *monitor, int64_t now_us);
-    /* Returns the span of time in which a busy machine could have caused this violation.  It is
-     * empty if the violation is certain. */
+    /* Returns the interval in which machine load could have caused this violation, or
+     * TIMED_FAILURE_CERTAIN. */
     struct timed_failure (*span)(const struct monitor *monitor, const struct event *violation);
-    /* Does the present outage have a cause that machine load cannot explain? */
+    /* Returns true if machine load cannot explain the current outage. */
     bool (*is_outage_certain)(const struct state *state);
 
-    /* ---- at its end ---- */
+    /* ---- end of the run ---- */
 
-    /* These answer monitor_pending_until_us(), monitor_unchecked() and monitor_hint(). */
+    /* These implement monitor_pending_until_us(), monitor_unchecked() and monitor_hint(). */
     int64_t (*pending_until_us)(const struct monitor *monitor, int64_t planned_end_us);
     struct unchecked (*unchecked)(const struct monitor *monitor, int64_t now_us);
     bool (*hint)(const struct monitor *monitor, struct text *out);
-    /* Writes what a violation of the property means in this run, as the reason of the verdict.
-     * Returns false, and writes nothing, if the usual words will do. */
+    /* Describes a violation of the property in this run, for the verdict.  Returns false, without
+     * writing, to use the default text. */
     bool (*describe_violation)(enum property property, const struct summary *summary,
                                struct text *out);
-    /* Writes a warning if faults have touched nothing by now_us, and so have tested nothing. */
+    /* Writes a warning if faults have affected nothing by now_us, and so have tested nothing. */
     void (*describe_ineffective_faults)(const struct monitor *monitor, int64_t now_us,
                                         struct text *out);
 };
 
-/* Returns this part of a subject, or else the one of the two built-in ones that suits its traits.
- */
+/* Returns the subject's checker, or the matching built-in checker if it has none. */
 static inline const struct subject_checker *subject_checker_of(const struct subject *subject) {
     if (subject->checker != NULL)
         return subject->checker;

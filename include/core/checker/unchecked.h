@@ -1,4 +1,4 @@
-/* The properties that a run could not judge, and why. */
+/* The properties that a run could not check, with the reasons. */
 #pragma once
 
 #include <stdbool.h>
@@ -8,7 +8,7 @@
 #include "core/election/timers.h"
 #include "core/trace/property.h"
 
-/* symbol, words */
+/* Columns: symbol, message. */
 #define UNCHECKED_REASONS(X)                                                                       \
     X(NO_TERMS, "no node reports a term")                                                          \
     X(NO_DURABLE_TERMS, "the system has no durable terms")                                         \
@@ -35,35 +35,35 @@
     X(NOT_STARTED, "the cluster has not started")
 
 enum unchecked_reason {
-    UNCHECKED_NONE, /* it was judged, or does not apply */
+    UNCHECKED_NONE, /* checked, or not applicable */
 #define X(symbol, ...) UNCHECKED_##symbol,
     UNCHECKED_REASONS(X)
 #undef X
-        UNCHECKED_CUSTOM, /* see `custom` in struct unchecked */
+        UNCHECKED_CUSTOM, /* see unchecked.custom */
     UNCHECKED_COUNT
 };
 
-/* A reason that a subject brings.  All but `text` are optional. */
+/* A subject-defined reason.  Only `text` is required. */
 struct custom_unchecked_reason {
     const char *text;
-    const char *report_text;       /* instead of them, for a reader who has not run the command */
-    const char *caveat;            /* a sentence that follows the verdict */
-    bool forbids_pass;             /* the run is inconclusive, even without --require */
-    const char *inconclusive_text; /* the reason of an inconclusive verdict */
+    const char *report_text;       /* replaces `text` in reports */
+    const char *caveat;            /* a sentence printed after the verdict */
+    bool forbids_pass;             /* makes the run inconclusive even without --require */
+    const char *inconclusive_text; /* the reason given for an inconclusive verdict */
 };
 
 struct unchecked {
     enum unchecked_reason reason[PROPERTY_COUNT];
-    const struct custom_unchecked_reason
-        *custom; /* what UNCHECKED_CUSTOM stands for, or NULL; static */
+    const struct custom_unchecked_reason *custom; /* for UNCHECKED_CUSTOM, or NULL; static */
 };
 
-/* Returns the words for one of the UNCHECKED_REASONS. */
+/* Returns the message for one of UNCHECKED_REASONS. */
 const char *unchecked_reason(enum unchecked_reason reason);
-/* Returns the words for one of the reasons in self->why, which may be UNCHECKED_CUSTOM. */
+/* Like unchecked_reason(), but also accepts UNCHECKED_CUSTOM. */
 const char *unchecked_text(const struct unchecked *self, enum unchecked_reason reason);
-/* Was a wanted property not judged?  wanted: one bit each; bit PROPERTY_COUNT means all. */
+/* Returns true if a required property is unchecked.  `required` has one bit per property; bit
+ * PROPERTY_COUNT means all. */
 bool unchecked_any(const struct unchecked *self, uint64_t required);
-/* "single leader: no node reports a lease"; nothing if no property has this reason. */
+/* Lists the properties with this reason, if any: "single leader: no node reports a lease". */
 void unchecked_describe_reason(const struct unchecked *self, enum unchecked_reason reason,
                                struct text *out);

@@ -1,7 +1,5 @@
-/* The verdict of a run: why it failed, or what held, and its four numbers.
- *
- * assets/manual/results.md describes it for users.
- */
+/* The verdict of a run: its outcome, the cause and the metrics.  See also
+ * assets/manual/results.md. */
 #pragma once
 
 #include <stdbool.h>
@@ -18,19 +16,18 @@
 
 enum { VERDICT_REASON_BYTES = 240 };
 
-/* Why a run has its exit code: symbol, and name in JSON. */
+/* The cause of a run's exit code.  Columns: symbol, name in JSON. */
 #define RUN_CAUSES(X)                                                                              \
     X(PASSED, "held")                                                                              \
     X(VIOLATION, "violation")                                                                      \
     X(EXPECTATION, "expectation")                                                                  \
-    X(EXTRA_REQUIREMENT,                                                                           \
-      "extra-demand")             /* nothing else has failed, so the nodes may be correct */       \
-    X(UNEXECUTABLE, "unplayable") /* a fault has found no node, or a `wait` was in vain */         \
+    X(EXTRA_REQUIREMENT, "extra-demand") /* the only failure, so the nodes may be correct */       \
+    X(UNEXECUTABLE, "unplayable")        /* a fault matched no node, or a `wait` failed */         \
     X(GAVE_UP, "gave-up")                                                                          \
     X(NOT_CHECKED, "not-checked")                                                                  \
     X(BUSY_MACHINE, "busy-machine")                                                                \
     X(ENDED_EARLY, "ended-early")                                                                  \
-    X(NO_LEADER, "no-leader") /* nobody ever led, and nothing was expected */                      \
+    X(NO_LEADER, "no-leader") /* no leader ever, and no expectations */                            \
     X(TRUNCATED_TRACE, "cut-trace")                                                                \
     X(NOT_STARTED, "not-started")                                                                  \
     X(ERROR, "error")                                                                              \
@@ -44,7 +41,7 @@ enum run_cause {
 
 struct verdict {
     int exit;             /* the monitor's exit code, or EXIT_INCONCLUSIVE */
-    enum run_cause cause; /* as far as the monitor can tell */
+    enum run_cause cause; /* as far as the monitor can determine */
     struct main_failure failure;
     struct trace_verdict counts;
     struct summary summary;
@@ -52,7 +49,7 @@ struct verdict {
     struct summary store; /* see summary_of_store() */
     struct unchecked unchecked;
 
-    /* What else verdict_reason() needs. */
+    /* Further inputs of verdict_reason(). */
     const struct subject *subject;
     uint64_t required;
     bool has_started;
@@ -61,26 +58,27 @@ struct verdict {
     char gave_up[NOTE_BYTES]; /* see NOTE_GAVE_UP */
 };
 
-/* Returns the verdict of the monitor's run, if it ends at now_us.  A run that has not reached all
- * its expectations does not pass.  `required` has a bit for each property that must have been
- * checked, as for unchecked_any(); the subject may require more. */
+/* Returns the verdict of a run that ends at now_us.  A run that has not reached all its
+ * expectations does not pass.  `required` has one bit per property that must have been checked, as
+ * for unchecked_any(); the subject may require more. */
 struct verdict verdict_of(const struct monitor *monitor, int64_t now_us, uint64_t required);
 
 struct verdict_text {
     char data[VERDICT_REASON_BYTES];
 };
 
-/* Returns "split brain of A and C" or "3 expectations met, no violation"; "" after an error or a
- * signal.  `file` is the scenario's, to name an expectation by; it may be NULL. */
+/* Returns a reason such as "split brain of A and C" or "3 expectations met, no violation"; "" after
+ * an error or a signal.  `file` is the scenario file, used to locate an expectation; it may be
+ * NULL. */
 struct verdict_text verdict_reason(const struct verdict *self, const char *file);
-/* Does the reason say what summary_describe_writes() would? */
+/* Returns true if the reason already includes the text of summary_describe_writes(). */
 bool verdict_reason_includes_writes(const struct verdict *self);
-/* Returns a static sentence without which the verdict could mislead, or "". */
+/* Returns a static sentence that qualifies the verdict, or "". */
 const char *verdict_caveat(const struct verdict *self);
 
-/* Returns how many expectations the scenario has, whether or not the run has reached them. */
+/* Returns the number of expectations in the scenario, including those not reached. */
 uint64_t verdict_expectation_count(const struct trace_verdict *counts);
-/* Adds "4 of 8 expectations met", and ", 3 not reached" if the run ended early. */
+/* Appends "4 of 8 expectations met", plus ", 3 not reached" if the run ended early. */
 void verdict_describe_expectations(const struct trace_verdict *counts, struct text *out);
-/* Returns "PASS", "FAIL", "OPEN" for an inconclusive run, or else "ERROR". */
+/* Returns "PASS", "FAIL", "INCONCLUSIVE" or "ERROR" for an exit code. */
 const char *verdict_label(int exit);

@@ -1,4 +1,4 @@
-/* Violations of properties, as the judges report them. */
+/* The list in which the checkers collect property violations. */
 #pragma once
 
 #include <stdbool.h>
@@ -11,28 +11,28 @@
 
 struct violation {
     enum property property;
-    int64_t t_us;          /* when it began; that may be before events that were judged already */
-    bool is_deadline_miss; /* a deadline has passed: no event is its cause */
+    int64_t t_us;          /* when it began; may precede events already checked */
+    bool is_deadline_miss; /* caused by a deadline, not by an event */
     char detail[EVENT_TEXT_BYTES];
 };
 
-/* For one event: each pair of nodes may have led at once for too long, and there are a few more. */
+/* Capacity for one event: an overlap for each pair of nodes, plus a few more. */
 enum { VIOLATIONS_MAX = NODES_MAX * (NODES_MAX - 1) / 2 + 8 };
 
 struct violations {
-    int64_t t_us;   /* the present */
-    int64_t due_us; /* the earliest time at which a deadline that was asked about will be missed */
+    int64_t t_us;   /* the current time */
+    int64_t due_us; /* when the earliest deadline queried so far will be missed */
     int count;
     struct violation items[VIOLATIONS_MAX];
 };
 
-/* Appends a violation; if the list is full, it replaces the last one.  The detail is the name of
- * the property, then the formatted text.  Returns the detail, so that the caller can add to it. */
+/* Adds a violation, replacing the last one if the list is full.  Its detail is the property title
+ * followed by the formatted text.  Returns the detail, so that the caller can append to it. */
 struct text violations_add(struct violations *self, enum property property, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 
-/* Is the present after the deadline, which may be TIME_NEVER?  If not, due_us takes note of it, so
- * that a run can look again at the right time.  Every judge of a deadline asks here. */
+/* Returns true if the deadline, which may be TIME_NEVER, has passed.  Otherwise records it in
+ * due_us, so that the run checks again in time.  All deadline checks must use this function. */
 static inline bool violations_is_overdue(struct violations *self, int64_t deadline_us) {
     if (self->t_us > deadline_us)
         return true;
@@ -41,8 +41,8 @@ static inline bool violations_is_overdue(struct violations *self, int64_t deadli
         self->due_us = deadline_us + 1;
     return false;
 }
-/* Like violations_add(), for a deadline that was missed.  The violation has the time of the first
- * microsecond after the deadline, however much later it is noticed. */
+/* Like violations_add(), for a missed deadline.  The violation's time is one microsecond after the
+ * deadline, regardless of when it is detected. */
 struct text violations_add_overdue(struct violations *self, int64_t deadline_us,
                                    enum property property, const char *format, ...)
     __attribute__((format(printf, 4, 5)));

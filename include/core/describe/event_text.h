@@ -1,7 +1,6 @@
-/* What an event is, in words.  The narrator, counterexamples, reports and the dashboard choose
- * which events they tell, and take the sentences from here.  A subject's own events are worded by
- * the `describe` of their rows.  For a whole incident see incident.h, and for reasons
- * explanation_event.h. */
+/* Formats events as sentences, for the narrator, counterexamples, reports and the dashboard.
+ * Subject-specific events are formatted by the describe() callback of their row.  See incident.h
+ * for whole incidents, and explanation_event.h for explanations. */
 #pragma once
 
 #include <stdbool.h>
@@ -12,23 +11,25 @@
 #include "core/trace/event.h"
 #include "core/trace/state.h"
 
-/* Adds "B votes for A in term 1 (valid for 270 ms)".  `elect` is the run's: an expectation is told
- * with its timers, and no check is claimed that its broken rules skip. */
+/* Appends a sentence such as "B votes for A in term 1 (valid for 270 ms)".  `elect` supplies the
+ * run's timers for expectations, and its broken rules, so that no skipped check is mentioned. */
 void event_describe(const struct event *event, const struct elect_config *elect, struct text *out);
 
-/* Adds what the event's node would say, such as "I am the leader!", or nothing if it has no news.
- * Returns false if this is no event of which a node speaks. */
+/* Appends the node's announcement of the event, such as "I am the leader!", or nothing if nothing
+ * has changed.  Returns false for events that nodes do not announce. */
 bool event_quote(const struct event *event, const struct state *before, struct text *out);
 
-/* Adds the first short fields of a program's message that event_describe() leaves out, such as
- * ", granted false"; nothing for a body that was too long to be kept whole. */
+/* Appends the first few short fields of a program's message that event_describe() omits, such as ",
+ * granted false".  Appends nothing if the body was truncated. */
 void event_add_body(const struct event *send, struct text *out);
-/* Adds how a node of the built-in election grants a pre-vote, or refuses a heartbeat its vote. */
+/* Appends that a node of the built-in election grants a pre-vote, or denies its vote to a
+ * heartbeat. */
 void event_describe_reply(const struct event *send, struct text *out);
-/* Adds a message once for all its receivers.  One of the built-in election must be direct. */
+/* Appends one sentence for a message sent to all `receivers`.  In the built-in election, the
+ * message must be a direct one. */
 void event_describe_broadcast(const struct event *send, struct node_set receivers,
                               const struct state *state, struct text *out);
 
-/* What comes before a program's word for a role in a sentence.  Only words that are known to be
- * nouns get an article: "is a follower" and "is an observer", but "is starting". */
+/* Returns the article for a role that a program reports.  Only known nouns get one: "is a follower"
+ * and "is an observer", but "is starting". */
 const char *role_article(const char *role);

@@ -1,9 +1,8 @@
-/* Puts a run into words: why an event happened, why a node leads or does not, and how the
- * ring is doing.
+/* Explanations of why an event happened, or why a node leads or does not.
  *
- * The protocol records the reason for each decision in its event.  This folder looks the reason up
- * and fills in the numbers from the state before the event; it never decides anything again.  The
- * rules of other people's programs are unknown, so for them it repeats what they report.
+ * The protocol records the reason for each decision in its event.  An explanation looks the reason
+ * up and fills in the numbers from the state before the event; it never re-evaluates the decision.
+ * For external programs, whose rules are unknown, it repeats what they report.
  */
 #pragma once
 
@@ -12,14 +11,14 @@
 #include "core/base/text.h"
 #include "core/election/rules.h"
 
-/* The kinds of line in an answer: symbol, sort order, label for people. */
+/* The kinds of line in an explanation: X(symbol, sort order, label). */
 #define EXPLANATION_KINDS(X)                                                                       \
-    X(SUMMARY, 0, "")        /* what happened, or the answer in one sentence */                    \
+    X(SUMMARY, 0, "")        /* what happened, in one sentence */                                  \
     X(RULE, 1, "rule")       /* the rule that fired */                                             \
     X(WHEN, 2, "when")       /* what triggers that rule */                                         \
     X(HELD, 4, "yes")        /* a guard that held: the condition, then the facts */                \
     X(FAILED, 4, "no")       /* a guard that did not */                                            \
-    X(BROKEN, 4, "but")      /* a rule, switched off by --break, that mattered here */             \
+    X(BROKEN, 4, "but")      /* a relevant rule that --break disabled */                           \
     X(EFFECT, 5, "so")       /* a consequence */                                                   \
     X(WHAT_IF, 6, "what if") /* what would have changed the outcome */                             \
     X(NOTE, 3, "note")       /* what is special about this run */                                  \
@@ -41,23 +40,23 @@ enum { EXPLANATION_LINES_MAX = 32, EXPLANATION_TEXT_BYTES = 400 };
 
 struct explanation_line {
     enum explanation_kind kind;
-    bool is_minor;  /* a guard that did not decide, or that nearly always holds */
-    bool is_detail; /* it is left out of the first answer: see explanation_simplify() */
-    char label[16]; /* "": that of its kind */
+    bool is_minor;  /* a guard that did not decide, or nearly always holds */
+    bool is_detail; /* omitted by explanation_simplify() */
+    char label[16]; /* "" selects the label of the kind */
     char text[EXPLANATION_TEXT_BYTES];
 };
 
-/* The first line is the answer in one sentence. */
+/* The first line is the summary. */
 struct explanation {
     int count;
-    int rule;                     /* enum protocol_rule; -1: none */
-    struct rule_set broken_rules; /* those that have a BROKEN line */
+    int rule;                     /* enum protocol_rule, or -1 */
+    struct rule_set broken_rules; /* the rules that have an EXPLANATION_BROKEN line */
     struct explanation_line line[EXPLANATION_LINES_MAX];
 };
 
-/* Turns an answer about the built-in election into the one that a user gets first: whole
- * sentences about this run, without labels, and without the lines that come on request. */
+/* Reduces an explanation of the built-in election to the form that is shown first: whole sentences,
+ * without labels or detail lines. */
 void explanation_simplify(struct explanation *self);
 
-/* Appends the facts of the guards that decided, and the rules that are broken on purpose. */
+/* Appends the facts of the deciding guards, and the deliberately broken rules. */
 void explanation_add_short(const struct explanation *explanation, struct text *out);

@@ -1,4 +1,4 @@
-/* The cause of the latest failover, and why its winner won. */
+/* Explains the cause of the latest failover, and why the new leader won. */
 #pragma once
 
 #include <stdbool.h>
@@ -9,24 +9,24 @@
 #include "core/describe/incident.h"
 #include "core/trace/state.h"
 
-/* What is remembered of an election after its story has been replaced.  Zeroed: there was none. */
+/* The last election, which outlives its incident.  All zero if there was none. */
 struct last_election {
     bool has_happened, has_fault;
     int64_t won_us;
     struct incident_step fault;
     uint8_t winner;
     uint8_t predecessor;      /* or NODE_NONE */
-    bool votes_expired;       /* those for the predecessor */
+    bool votes_expired;       /* the votes for the predecessor */
     struct node_set eligible; /* the nodes on the winner's side that could have won */
 };
 
-/* Records the election, if the current event has added one to `incident`.  `before` is the state
- * before that event. */
+/* Records the election if the current event has added one to `incident`.  `before` is the state
+ * that precedes the event. */
 void last_election_update(struct last_election *self, const struct incident *incident,
                           const struct state *before);
 
 struct view;
 
-/* Appends a paragraph on the failover that is under way, or else on the last election.  Appends
- * nothing if neither bears on the role of `node`. */
+/* Appends a paragraph on the ongoing failover, or else on the last election.  Appends nothing if
+ * neither is relevant to `node`. */
 void explanation_describe_failover(const struct view *view, uint8_t node, struct text *out);

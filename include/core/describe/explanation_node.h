@@ -1,4 +1,4 @@
-/* Why a node leads, or what it still lacks. */
+/* Explains why a node leads, or why it does not. */
 #pragma once
 
 #include <stdint.h>
@@ -6,6 +6,6 @@
 #include "core/describe/view.h"
 #include "core/describe/explanation.h"
 
-/* Fills *out with why the node leads at now_us, or why not.  The node must be one of the run. */
+/* Fills *out with the explanation for `node` at `now_us`.  The node must exist in the run. */
 void explanation_for_node(const struct view *view, uint8_t node, int64_t now_us,
                           struct explanation *out);

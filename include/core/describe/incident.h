@@ -1,10 +1,10 @@
-/* The story of the last incident, in five to ten steps.
+/* Summarizes the latest incident in five to ten steps.
  *
- * An incident begins with a cause and is over when a node leads steadily again: "partition: AB |
- * CDE, heartbeat lost, A's lease expires, a vote for A expires, C starts a pre-vote, C requests
- * votes, C leads term 2".  A step is a claim about its time, and knows the events that it rests on;
- * tests/oracles/claims/story.py holds every claim against the trace.  describe/incident_text.h has
- * the sentences.  Copy a story with `=`.
+ * An incident begins with a cause and ends when a node leads steadily again: "partition: AB | CDE,
+ * heartbeat lost, A's lease expires, a vote for A expires, C starts a pre-vote, C requests votes, C
+ * leads term 2".  Each step states a fact about a point in time, and lists the events that are its
+ * evidence; tests/oracles/claims/story.py checks every step against the trace.
+ * describe/incident_text.h formats the steps.  An incident can be copied by assignment.
  */
 #pragma once
 
@@ -19,18 +19,18 @@
 #include "core/trace/subject.h"
 
 enum incident_flag {
-    IS_CAUSE = 1,         /* it was done to the cluster, or a node has failed */
-    IS_REPAIR = 2,        /* a cause that can only help */
-    IS_DAMAGE = 4,        /* it never begins an incident, and does not prolong one */
-    IS_CONTEXT = 8,       /* it helps to understand later incidents, too */
-    IS_HIGHLIGHTED = 16,  /* a report makes it stand out */
-    IS_WORST_DAMAGE = 32, /* a story that is cut down keeps it before any other damage */
-    IS_QUOTATION = 64,    /* its short form is rather cut off than made brief */
+    IS_CAUSE = 1,         /* an injected command, or a node's failure */
+    IS_REPAIR = 2,        /* a cause that ends a fault */
+    IS_DAMAGE = 4,        /* never begins or prolongs an incident */
+    IS_CONTEXT = 8,       /* also relevant to later incidents */
+    IS_HIGHLIGHTED = 16,  /* highlighted in reports */
+    IS_WORST_DAMAGE = 32, /* retained before any other damage when condensing */
+    IS_QUOTATION = 64,    /* truncated rather than abbreviated when space is short */
 };
 #define INCIDENT_FAULT_FLAGS (IS_CAUSE | IS_CONTEXT)
 #define INCIDENT_REPAIR_FLAGS (IS_CAUSE | IS_REPAIR | IS_CONTEXT)
 
-/* The styles of the dashboard that a step's glyph can have. */
+/* The dashboard styles for a step's glyph. */
 #define INCIDENT_STYLES(X)                                                                         \
     X(FOLLOWER) X(PRE_VOTE) X(CANDIDATE) X(LEADER) X(HEARTBEAT) X(PAUSED) X(CUT) X(WARN) X(BAD)
 
@@ -40,7 +40,7 @@ enum incident_style {
 #undef X
 };
 
-/* symbol, the name of its claim in JSON, glyph, its style, traits */
+/* X(symbol, name in JSON, glyph, style, flags) */
 #define INCIDENT_KINDS(X)                                                                          \
     X(START, "start", "▸", FOLLOWER, IS_CAUSE)                                                     \
     X(KILL, "killed", "✖", WARN, INCIDENT_FAULT_FLAGS)                                             \
@@ -50,9 +50,9 @@ enum incident_style {
     X(EXITED, "ended", "✖", BAD, INCIDENT_FAULT_FLAGS)                                             \
     X(ERROR, "protocol-error", "✗", BAD, INCIDENT_FAULT_FLAGS | IS_HIGHLIGHTED)                    \
     X(REVIVE, "revived", "●", FOLLOWER, INCIDENT_REPAIR_FLAGS)                                     \
-    X(RESTART, "restarted", "▸", FOLLOWER, INCIDENT_REPAIR_FLAGS) /* where a start takes time */   \
-    X(RETURNED, "back", "●", FOLLOWER, IS_CONTEXT)                /* and reports a role again */   \
-    X(WIPED, "starts-empty", "▸", WARN, INCIDENT_FAULT_FLAGS) /* it is revived after a `wipe` */   \
+    X(RESTART, "restarted", "▸", FOLLOWER, INCIDENT_REPAIR_FLAGS) /* if startup takes time */      \
+    X(RETURNED, "back", "●", FOLLOWER, IS_CONTEXT)                /* reports a role again */       \
+    X(WIPED, "starts-empty", "▸", WARN, INCIDENT_FAULT_FLAGS)     /* revived after a `wipe` */     \
     X(PAUSE, "paused", "‖", PAUSED, INCIDENT_FAULT_FLAGS)                                          \
     X(HANG, "waits-for-disk", "‖", PAUSED, INCIDENT_FAULT_FLAGS)                                   \
     X(RESUME, "resumed", "▸", FOLLOWER, INCIDENT_REPAIR_FLAGS)                                     \
@@ -75,12 +75,11 @@ enum incident_style {
     X(DISK, "disk", "·", FOLLOWER, INCIDENT_FAULT_FLAGS)                                           \
     X(JOIN, "joined", "·", WARN, INCIDENT_FAULT_FLAGS)                                             \
     X(VOTERS, "voters", "·", FOLLOWER, IS_CONTEXT)                                                 \
-    X(LOCAL_VOTERS, "own-voters", "·", WARN,                                                       \
-      IS_CONTEXT) /* a list of voters that does not count yet */                                   \
+    X(LOCAL_VOTERS, "own-voters", "·", WARN, IS_CONTEXT) /* one node's view, not yet in effect */  \
     X(HEARTBEAT, "heartbeat-lost", "✗", BAD, 0)                                                    \
     X(NO_MAJORITY, "heartbeat-without-quorum", "✗", BAD, 0)                                        \
     X(LEASE_EXPIRED, "lease-expired", "☆", WARN, 0)                                                \
-    X(NO_LEASE, "no-lease", "☆", WARN, 0) /* a program says that it leads without one */           \
+    X(NO_LEASE, "no-lease", "☆", WARN, 0) /* a program claims to lead without a lease */           \
     X(NEW_LEASE, "new-lease", "★", LEADER, 0)                                                      \
     X(VOTE_EXPIRED, "vote-expired", "·", FOLLOWER, 0)                                              \
     X(NO_QUORUM, "no-quorum", "✗", BAD, 0)                                                         \
@@ -90,19 +89,19 @@ enum incident_style {
     X(REQUEST_VOTES, "requests-votes", "◉", HEARTBEAT, 0)                                          \
     X(CANDIDATE, "candidate", "◆", CANDIDATE, 0)                                                   \
     X(CANDIDATE_AGAIN, "candidate-again", "◆", CANDIDATE, 0)                                       \
-    X(NO_CANDIDATE, "no-candidate", "✗", BAD, 0) /* when something fails for lack of a leader */   \
+    X(NO_CANDIDATE, "no-candidate", "✗", BAD, 0) /* when a check fails for lack of a leader */     \
     X(CUSTOM_ROLE, "own-role", "·", FOLLOWER, 0)                                                   \
     X(DENY, "vote-refused", "✗", WARN, 0)                                                          \
     X(DENY_PRE_VOTE, "pre-vote-refused", "✗", WARN, 0)                                             \
     X(GIVE_UP, "gave-up", "✗", BAD, 0)                                                             \
     X(LEAD, "leads", "★", LEADER, IS_CONTEXT)                                                      \
     X(STILL_LEAD, "still-leads", "★", LEADER, 0)                                                   \
-    X(PRIMARIES, "primaries", "★", LEADER, 0) /* in place of STILL_LEAD, where many lead */        \
-    X(PRIMARIES_SPLIT, "primaries-apart", "!", WARN, 0) /* and this in place of TWO_LEADERS */     \
+    X(PRIMARIES, "primaries", "★", LEADER, 0)           /* STILL_LEAD with multiple primaries */   \
+    X(PRIMARIES_SPLIT, "primaries-apart", "!", WARN, 0) /* TWO_LEADERS with multiple primaries */  \
     X(FOLLOW, "follows", "●", FOLLOWER, 0)                                                         \
     X(STEP_DOWN, "stepped-down", "☆", WARN, IS_CONTEXT)                                            \
-    X(NO_RESPONSE, "no-answer", "☆", WARN, IS_CONTEXT) /* a leader that is polled */               \
-    X(TWO_LEADERS, "claim-to-lead", "!", WARN, 0)      /* but may not be able to commit */         \
+    X(NO_RESPONSE, "no-answer", "☆", WARN, IS_CONTEXT) /* a polled leader */                       \
+    X(TWO_LEADERS, "claim-to-lead", "!", WARN, 0)      /* possibly unable to commit */             \
     X(SPLIT_BRAIN, "split-brain", "!", BAD, IS_CONTEXT | IS_HIGHLIGHTED)                           \
     X(SECOND_LEADER, "second-leader", "!", BAD, 0) /* only from incident_condense() */             \
     X(WRITE_REFUSED, "write-refused", "✗", WARN, IS_DAMAGE)                                        \
@@ -112,7 +111,7 @@ enum incident_step_kind {
 #define X(symbol, ...) INCIDENT_##symbol,
     INCIDENT_KINDS(X)
 #undef X
-        INCIDENT_CUSTOM /* the first of those that a subject adds; see subject_describe.steps */
+        INCIDENT_CUSTOM /* the first subject-defined kind; see subject_describe.steps */
 };
 
 struct sentence;
@@ -123,115 +122,119 @@ extern const struct incident_step_info {
     enum incident_style style;
     unsigned flags;
 
-    /* Only for a subject's own rows, which need either patterns (`full` may be NULL), or a
-     * function that writes the whole sentence.  See describe/incident_text.h. */
+    /* Only for subject-defined kinds, which need either patterns (`full` may be NULL) or a function
+     * that writes the whole sentence.  See describe/incident_text.h. */
     const char *brief, *full;
     void (*describe)(const struct sentence *sentence);
 } incident_step_info[INCIDENT_CUSTOM];
 
-/* What is known about why a step has happened. */
+/* Why a step happened. */
 enum incident_reason {
     BECAUSE_UNKNOWN,
     BECAUSE_OF_MESSAGE,       /* it followed the message `text` from `other` */
     BECAUSE_OF_TIMER,         /* it followed the program's timer */
     BECAUSE_REPORTED,         /* `text` is the program's own explanation */
-    BECAUSE_OF_VOTE,          /* DENY...: the vote for `other` is still valid */
-    BECAUSE_OF_TERM,          /* DENY: the candidate's term is not above theirs */
-    BECAUSE_BOTH_COMMIT,      /* RIVAL: the split brain has begun by this time */
-    BECAUSE_OVERLAP_EXCEEDED, /* VIOLATION of S2: the limit `overlap` has passed */
+    BECAUSE_OF_VOTE,          /* DENY, DENY_PRE_VOTE: the vote for `other` is still valid */
+    BECAUSE_OF_TERM,          /* DENY: the candidate's term is too low */
+    BECAUSE_BOTH_COMMIT,      /* SECOND_LEADER: the split brain has already begun */
+    BECAUSE_OVERLAP_EXCEEDED, /* single-leader VIOLATION: the `overlap` limit has passed */
 };
 
 enum { INCIDENT_TEXT_BYTES = 74, INCIDENT_EVIDENCE_MAX = NODES_MAX + 2 };
 
-/* A comment that begins with kinds (STORY_...) says which steps have the member; a subject uses
- * them as it likes in its own.  A step has no padding and is zeroed first, so that it can be
- * compared as bytes. */
+/* One step of an incident.  A member comment that starts with step kinds applies to those kinds;
+ * subject-defined kinds may use the members freely.  Steps are zeroed and have no padding, so they
+ * can be compared with memcmp(). */
 struct incident_step {
-    int64_t t_us;              /* the time at which its sentence is true */
-    int64_t first_us, last_us; /* when it happened first and last, to any of its nodes */
+    int64_t t_us;              /* the time that the step describes */
+    int64_t first_us, last_us; /* first and last occurrence, on any of its nodes */
     uint64_t first_event,
-        last_event; /* its events, numbered from 0; for what time alone did, the next event */
+        /* Range of event numbers, from 0.  For a timeout, the number of the next event. */
+        last_event;
     union {
-        int64_t amount;  /* LINK_FAULT DRIFT CLOCK: see command_amount(); 0: the fault ends */
-        int64_t disk_us; /* DISK: its delay; 0: it works; or one of STORY_DISK_... */
+        int64_t amount;  /* LINK_FAULT, DRIFT, CLOCK: see command_amount(); 0 ends the fault */
+        int64_t disk_us; /* DISK: the delay, 0 if repaired, or INCIDENT_DISK_* */
     };
     union {
-        /* The row of a subject's own kind, or one that gives a common kind other words; or NULL. */
+        /* Describes a subject-defined kind, or overrides the text of a common kind.  May be
+         * NULL. */
         const struct incident_step_info *custom_info;
-        int64_t pointer_padding; /* where pointers are shorter */
+        int64_t pointer_padding; /* avoids padding with 32-bit pointers */
     };
-    int kind;              /* enum incident_step_kind, or above INCIDENT_CUSTOM */
-    uint32_t term;         /* of the lease, election or vote that it is about, or 0 */
-    uint32_t repeat_count; /* how often it happened; only TELL and AGAIN say so */
-    uint32_t evidence[INCIDENT_EVIDENCE_MAX]; /* the numbers of the events that show its claim */
+    int kind;              /* enum incident_step_kind, or INCIDENT_CUSTOM and above */
+    uint32_t term;         /* of the lease, election or vote concerned, or 0 */
+    uint32_t repeat_count; /* shown only for TELL and CANDIDATE_AGAIN */
+    uint32_t evidence[INCIDENT_EVIDENCE_MAX]; /* numbers of the events that support the step */
     union {
         struct node_set
-            link[NODES_MAX]; /* CUT to DISCARD, HEAL to LINK_FAULT: [from] has each `to` */
-        struct node_set side[NODES_MAX]; /* PARTITION: as of cuts_sides(); the rest is empty */
-        struct node_set voter_set;       /* VOTERS VIEW: the voters */
+            link[NODES_MAX]; /* CUT to DISCARD, HEAL to LINK_FAULT: the receivers, per sender */
+        /* PARTITION: from cuts_sides(); unused entries are empty. */
+        struct node_set side[NODES_MAX];
+        struct node_set voter_set; /* VOTERS, LOCAL_VOTERS */
         struct {
-            struct node_set unresponsive; /* AGAIN: they got its request, and sent it nothing */
-            struct node_set unreached;    /* AGAIN: they were sent it, and have not got it */
+            /* CANDIDATE_AGAIN: received the request, but sent nothing. */
+            struct node_set unresponsive;
+            struct node_set unreached; /* CANDIDATE_AGAIN: did not receive the request */
         };
     };
-    struct node_set nodes;    /* the nodes of which it says something */
-    uint8_t node;             /* the one node that it is about, or NODE_NONE */
-    uint8_t other;            /* see `reason`; FREE: the voter; or NODE_NONE */
-    uint8_t competing_leader; /* LEAD RIVAL: another node that leads, or NODE_NONE */
+    struct node_set nodes;    /* all nodes concerned */
+    uint8_t node;             /* the main node, or NODE_NONE */
+    uint8_t other;            /* see `reason`; VOTE_EXPIRED: the voter; or NODE_NONE */
+    uint8_t competing_leader; /* LEAD, SECOND_LEADER: another leader, or NODE_NONE */
     uint8_t evidence_count;
     uint8_t reason; /* enum incident_reason */
     union {
-        uint8_t votes;        /* LEAD STILL_LEAD: those of the leader */
+        uint8_t votes;        /* LEAD, STILL_LEAD: the leader's votes */
         uint8_t command;      /* LINK_FAULT: enum command_kind */
         uint8_t property;     /* VIOLATION */
-        uint8_t custom_flags; /* a step that has `custom_info` */
+        uint8_t custom_flags; /* for steps with custom_info */
     };
-    uint8_t node_count, voter_count, quorum_size; /* the size of the ring, of those who vote and of
-                                    a quorum; the last two are 0 for programs */
+    uint8_t node_count, voter_count, quorum_size; /* The last two are 0 for programs. */
     bool needs_others;                            /* `node` cannot lead by its own vote alone */
-    bool affects_leader; /* a cause: it happened to a leader, or cut one off */
+    bool affects_leader; /* for a cause: it affected or isolated a leader */
     bool is_text_truncated;
-    char text[INCIDENT_TEXT_BYTES]; /* a stranger's words.  TELL: the body; OWN_ROLE: the role;
-                                    AGAIN: its request; see `reason` */
+    /* Untrusted.  TELL: the body; CUSTOM_ROLE: the role; CANDIDATE_AGAIN: the request type; see
+     * also `reason`. */
+    char text[INCIDENT_TEXT_BYTES];
 };
 #define INCIDENT_DISK_HANGS TIME_NEVER
 #define INCIDENT_DISK_FAILS (-1)
 #define INCIDENT_DISK_FULL (-2)
 
-/* A program's candidacies since the last cause or new leader. */
+/* A program's attempts to get elected since the last cause or new leader. */
 struct incident_election_attempts {
     uint32_t count;
-    uint64_t first_event; /* the event of the first */
+    uint64_t first_event; /* of the first attempt */
     int64_t first_us;
-    char request[EVENT_WORD_BYTES];     /* the type of message that it sent when it stood, or "" */
-    struct node_set requested, reached; /* to whom it has sent that, and who has got it */
-    struct node_set responded;          /* who has sent it anything */
+    char request[EVENT_WORD_BYTES];     /* the message type of its vote request, or "" */
+    struct node_set requested, reached; /* nodes that were sent the request, and that received it */
+    struct node_set responded;          /* nodes that have sent the candidate anything */
 };
 
-/* What a story has to remember of a node, beyond its state.  Events are numbers. */
+/* Per-node data that is not in struct state.  Events are referred to by number. */
 struct incident_node {
-    uint64_t lease_event, vote_event; /* its last ones */
+    uint64_t lease_event, vote_event; /* the most recent ones */
     struct {
-        enum incident_reason kind; /* BECAUSE_OF_MESSAGE, BECAUSE_OF_TIMER, or else unknown */
+        enum incident_reason kind; /* BECAUSE_OF_MESSAGE, BECAUSE_OF_TIMER or BECAUSE_UNKNOWN */
         uint64_t event;
         int64_t t_us;
         uint8_t from;
         char message[EVENT_WORD_BYTES];
-    } input; /* the last thing that a program was handed */
+    } input; /* the last input delivered to the program */
     struct {
         char message[EVENT_WORD_BYTES];
         struct node_set to;
-    } output; /* the last type of message that it has sent since, other than back to the sender */
-    char role[EVENT_WORD_BYTES]; /* its last word for its role */
-    bool has_led;                /* it has had a valid lease in its present role */
-    bool is_returning;           /* it was restarted, and has reported no role since */
+    } output;                    /* the last message type sent since then, excluding replies */
+    char role[EVENT_WORD_BYTES]; /* the last reported role */
+    bool has_led;                /* has had a valid lease in its current role */
+    bool is_returning;           /* restarted, and has reported no role since */
     struct incident_election_attempts attempts;
 };
 
 enum { INCIDENT_STEPS_MAX = 24 };
 
-/* Gets each step that a story lets go of: one that gives way in a full story, or else all of an
- * incident when the next begins. */
+/* Receives discarded steps: a single step when the incident is full, and all steps when the next
+ * incident begins. */
 struct incident_sink {
     void (*on_step_dropped)(struct incident_sink *self, const struct incident_step *step);
     void (*on_incident_end)(struct incident_sink *self, const struct incident_step *steps,
@@ -240,42 +243,42 @@ struct incident_sink {
 
 struct incident {
     int64_t began_us;
-    bool is_over; /* the next disturbance begins a new incident */
+    bool is_over; /* the next fault begins a new incident */
     int count;
-    struct incident_step
-        steps[INCIDENT_STEPS_MAX]; /* in the order of time; the first is never dropped */
+    struct incident_step steps[INCIDENT_STEPS_MAX]; /* chronological; the first is never dropped */
 
-    /* The rest is for those who add steps, but for `sink`, which may be set and is borrowed. */
+    /* The remaining members are internal, except `sink`, which is optional and borrowed. */
     struct incident_sink *sink;
-    struct incident_step early_loss; /* a heartbeat lost while all was well; times 0: none */
-    /* The last step about several leaders that had to make space, so that it is not told again.
-     * There is none if `repeat_count` is 0. */
+    /* A heartbeat lost outside an incident; unset if repeat_count is 0. */
+    struct incident_step early_loss;
+    /* The last dropped step about multiple leaders, remembered so that it is not added again.
+     * Unset if repeat_count is 0. */
     struct incident_step dropped_leaders;
-    uint64_t change_event; /* the last that may have changed who has a quorum */
+    uint64_t change_event; /* the last event that may have changed who has a quorum */
     int64_t change_us;
-    uint64_t arrival_event;    /* the last message that was delivered or dropped */
-    struct node_set voters;    /* as last told; empty: all */
+    uint64_t arrival_event;    /* the last delivery or drop of a message */
+    struct node_set voters;    /* as last reported in a step; empty means all */
     struct node_set bad_disks; /* slow, failing or hung */
     struct incident_node node[NODES_MAX];
     PRIVATE_STORAGE(32);
 };
 
-/* Starts a story without steps. */
+/* Initializes an empty incident. */
 void incident_init(struct incident *self);
-/* The next event, with the state before it. */
+/* Updates the incident with `event`; `before` is the state that precedes the event. */
 void incident_on_event(struct incident *self, const struct state *before,
                        const struct event *event);
-/* Adds what time alone has done by now.  Use it on a copy: the next event does the same. */
+/* Adds the timeouts up to `now_us`.  Call this on a copy, because the next event adds them
+ * again. */
 void incident_on_time(struct incident *self, const struct state *state, int64_t now_us);
-/* Returns the story cut down to at most `rows` steps.  It keeps the step `selected` (-1: none), the
- * failures with their faults, and the new leader; then the outcome, the other causes and the
- * newest steps.  index[i] is set to the place in `self` of step i of the result. */
+/* Returns a copy with at most `rows` steps.  Retains, in order of priority: the step `selected` (-1
+ * for none), failures with their faults, the new leader, the outcome, other causes, and the newest
+ * steps.  index[i] is set to the position in `self` of the result's step i. */
 struct incident incident_condense(const struct incident *self, int rows, int selected,
                                   int index[static INCIDENT_STEPS_MAX]);
-/* Are two steps the same in all their fields? */
+/* Returns true if the steps are equal in all fields. */
 bool incident_step_equal(const struct incident_step *one, const struct incident_step *other);
 
-/* Returns the row that describes the step. */
 static inline const struct incident_step_info *
 incident_step_info_of(const struct incident_step *step) {
     return step->custom_info != NULL ? step->custom_info : &incident_step_info[step->kind];
@@ -283,11 +286,11 @@ incident_step_info_of(const struct incident_step *step) {
 static inline bool incident_step_has(const struct incident_step *step, enum incident_flag flag) {
     return (incident_step_info_of(step)->flags & flag) != 0;
 }
-/* Is the step something that was done to the cluster, such as a kill, rather than an effect? */
+/* Returns true if the step is a cause, such as a kill, rather than an effect. */
 static inline bool incident_step_is_cause(const struct incident_step *step) {
     return incident_step_has(step, IS_CAUSE);
 }
-/* Does a step of this kind tell of messages that are held back, or were? */
+/* Returns true for the kinds that hold, release or discard messages. */
 static inline bool incident_kind_is_hold(int kind) {
     return kind == INCIDENT_HOLD || kind == INCIDENT_RELEASE || kind == INCIDENT_DISCARD;
 }

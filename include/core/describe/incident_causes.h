@@ -1,4 +1,4 @@
-/* The steps of a story that tell what was done to the cluster, and how nodes failed. */
+/* Adds the causes to an incident: injected faults, repairs and node failures. */
 #pragma once
 
 #include <stdint.h>
@@ -8,16 +8,16 @@
 #include "core/trace/event.h"
 #include "core/trace/state.h"
 
-/* Adds the step for an event that is a cause, if it is one.  `before` is the state before it. */
+/* Adds a step if `event` is a cause.  `before` is the state that precedes the event. */
 void incident_causes_on_event(struct incident *self, const struct state *before,
                               const struct event *event);
 
-/* Joins the nodes to `step`, or adds a step for them if that is NULL.  If one of them was leading,
- * the step notes its term. */
+/* Merges `nodes` into `step`, or adds a new step if `step` is NULL.  If one of the nodes was the
+ * leader, the step records its term. */
 struct incident_step *incident_causes_add_nodes(struct incident *self, struct incident_step *step,
                                                 const struct state *before, int kind, int64_t t_us,
                                                 struct node_set nodes);
-/* Joins the current command to `step`, or adds a step for it if that is NULL. */
+/* Merges the current command into `step`, or adds a new step if `step` is NULL. */
 struct incident_step *incident_causes_add_command(struct incident *self, struct incident_step *step,
                                                   const struct state *before, int kind,
                                                   int64_t t_us);

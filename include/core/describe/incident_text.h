@@ -1,4 +1,5 @@
-/* The sentences of a story.  What a program or a user wrote is made safe for a terminal. */
+/* Formats the steps of an incident as sentences.  Text from programs or users is sanitized for the
+ * terminal. */
 #pragma once
 
 #include <stdbool.h>
@@ -7,19 +8,18 @@
 #include "core/describe/incident.h"
 
 enum incident_text_length {
-    INCIDENT_BRIEF, /* at most 18 columns, RIVAL 20 */
+    INCIDENT_BRIEF, /* at most 18 columns; 20 for INCIDENT_SECOND_LEADER */
     INCIDENT_SHORT, /* at most 35 columns */
-    INCIDENT_FULL,  /* every name, and the reason as far as it is known */
+    INCIDENT_FULL,  /* all names, and the reason if known */
 };
-enum { INCIDENT_SENTENCE_BYTES = 700 }; /* enough for any of them */
+enum { INCIDENT_SENTENCE_BYTES = 700 }; /* enough for any step */
 
 /* Appends the step's sentence. */
 void incident_step_describe(const struct incident_step *step, enum incident_text_length length,
                             struct text *out);
 
-/* ---- for the functions that word a kind of step ----
- *
- * Such a function is called with ever shorter wordings, until its sentence fits. */
+/* Helpers for functions that format a kind of step.  Such a function is called with ever shorter
+ * styles, until its sentence fits. */
 
 /* How a sentence names several nodes: "A, B and C", "A,B,C", "3 nodes" or "3". */
 enum node_format { BY_NAME, BY_LETTER, BY_COUNT, BY_NUMBER };
@@ -44,10 +44,12 @@ static inline bool sentence_is_full(const struct sentence *self) {
     return self->style.detail_level == DETAIL_FULL;
 }
 
-/* Appends a pattern with its placeholders filled in from the step.
- *   @      the nodes `who`     $  the step's node     &  its `other` node
- *   #      the nodes `list`    *  " term 3"           %  its text
- *   {a|b}  a if `who` is one node, else b */
+/* Appends `pattern` with its placeholders expanded from these members of the step:
+ *
+ *     @  nodes        $  node          &  other
+ *     #  voter_set    *  " term 3"     %  text
+ *     {a|b}  a if the step has one node, else b
+ */
 void sentence_expand(const struct sentence *self, const char *pattern);
 /* Appends the step's links: "A-B and A>C", or "2 links". */
 void sentence_add_links(const struct sentence *self);

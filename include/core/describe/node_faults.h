@@ -1,4 +1,4 @@
-/* The faults that a node has although it may run, in few words. */
+/* Short descriptions of the faults that a running node can have. */
 #pragma once
 
 #include <stdbool.h>
@@ -8,10 +8,10 @@
 #include "core/describe/explanation_lines.h"
 #include "core/trace/state.h"
 
-/* Returns them, such as "unplugged, its disk is full", or "" if it has none.  If that takes more
- * than `cols` columns, the words are shorter. */
+/* Returns the node's faults, such as "unplugged, its disk is full", or "" if it has none.  Uses
+ * shorter forms if the text would exceed `cols` columns. */
 struct phrase node_faults_describe(const struct state *state, uint8_t node, int cols);
-/* Appends one fault to such a list. */
+/* Appends `fault` to a comma-separated list. */
 void node_faults_add(struct text *out, const char *fault);
 
 static inline bool node_faults_any(const struct state *state, uint8_t node) {

@@ -1,4 +1,4 @@
-/* How the ring is doing, in words for the status line. */
+/* Summarizes the cluster's state in one sentence, for the status line. */
 #pragma once
 
 #include <stdbool.h>
@@ -13,7 +13,7 @@ enum { SITUATION_TEXT_BYTES = 200 };
 
 enum situation_severity { SITUATION_OK, SITUATION_WARN, SITUATION_BAD };
 
-/* What would bring a leader back, or keep the current one. */
+/* The action that would restore a leader, or keep the current one. */
 enum advice {
     ADVICE_NONE,
     ADVICE_HEAL,
@@ -29,26 +29,25 @@ struct situation {
     char text[SITUATION_TEXT_BYTES];
 };
 
-/* One sentence for the status line: why things are as they are, or what comes next. */
+/* Fills *out with a sentence that says why the cluster is in its state, or what happens next. */
 void situation_summarize(const struct state *state, int64_t now_us, struct situation *out);
 
-/* Returns that sentence as it follows from the nodes' roles, and sets tone and remedy in *out
- * unless all is calm. */
+/* Returns the default sentence, derived from the nodes' roles.  Sets out->severity and out->advice
+ * only if something is wrong. */
 struct phrase situation_by_roles(const struct state *state, int64_t now_us, struct situation *out);
-/* Says what several leaders do: "A and B both DEED, and cannot reach each other". */
+/* Returns a sentence such as "A and B both ACTION, and cannot reach each other". */
 struct phrase situation_of_competing_leaders(const struct state *state, struct node_set leaders,
                                              const char *action);
 
-/* Has any node started yet? */
+/* Returns true if any node has started. */
 bool situation_has_started(const struct state *state);
-/* The nodes that run again, but whose votes do not count yet because they are not members. */
+/* Returns the running nodes whose votes do not count because they are not members yet. */
 struct node_set situation_joining(const struct state *state);
 
-/* The nodes to show as leaders.  A program without a lease never stops leading while it is paused,
- * so it counts only if no running node leads. */
+/* Returns the nodes to display as leaders.  A paused program without a lease never stops leading,
+ * so it is included only if no awake node leads. */
 struct node_set situation_leaders(const struct state *state, int64_t now_us);
 
-/* Are all but one of these leaders merely out of date?  That takes different terms and no leases.
- * The older ones have then just not heard of the newest yet, which is legal.  A subject may have
- * measured a split brain all the same, so ask for that first. */
+/* Returns true if all but one of `leaders` are merely stale, which is legal: their terms differ and
+ * they have no leases.  A subject may still have measured a split brain, so check that first. */
 bool situation_has_only_stale_leaders(const struct state *state, struct node_set leaders);

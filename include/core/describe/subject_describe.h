@@ -1,5 +1,6 @@
-/* How a subject is told: in the story, in the status line, in the answers to "why?" and in the
- * lines that a headless run prints.  `before` is the state before the event. */
+/* The describe part of a subject: callbacks for the incident summary, the status line,
+ * explanations, and the output of a headless run.  `before` is always the state that precedes the
+ * event. */
 #pragma once
 
 #include <stdbool.h>
@@ -16,51 +17,50 @@
 #include "core/trace/state.h"
 #include "core/trace/subject.h"
 
-/* The narrator of a headless run, as a subject sees it. */
+/* The subject's interface to the narrator of a headless run. */
 struct narration_sink {
     void (*put_line)(struct narration_sink *self, int64_t t_us, const char *line);
-    bool is_verbose;      /* every event is to be told */
-    PRIVATE_STORAGE(512); /* for what the subject tells later */
+    bool is_verbose;      /* print every event */
+    PRIVATE_STORAGE(512); /* for output that the subject defers */
 };
 
 struct subject_describe {
-    /* ---- the view and its story ---- */
+    /* ---- view and incident ---- */
 
-    /* Takes each event into view->own. */
+    /* Updates the view's private data with each event. */
     void (*on_view_event)(struct view *view, const struct event *event);
-    /* Its own kinds of step.  The first row is that of INCIDENT_CUSTOM, the next of INCIDENT_CUSTOM
-     * + 1. */
+    /* Subject-defined step kinds, numbered from INCIDENT_CUSTOM. */
     const struct incident_step_info *steps;
-    /* Adds its steps for an event; see describe/incident_steps.h.  The common causes, such as a
-     * kill, are told already.  Returns true if the event is to get no step of a common effect. */
+    /* Adds the subject's steps for an event; see describe/incident_steps.h.  Common causes, such as
+     * a kill, have been added already.  Returns true to suppress the common steps for effects. */
     bool (*on_incident_event)(struct incident *incident, const struct state *before,
                               const struct event *event);
-    /* Adds what time has shown.  Returns true if that takes the place of on_incident_time(), and so
-     * decides when an incident is over. */
+    /* Adds steps for the passage of time.  Returns true to replace on_incident_time(), in which
+     * case the callback also decides when an incident is over. */
     bool (*on_incident_time)(struct incident *incident, const struct state *state, int64_t now_us);
 
     /* ---- explanations ---- */
 
-    /* Takes the place of situation_by_roles(), which it may call. */
+    /* Replaces situation_by_roles(), which it may call. */
     struct phrase (*situation)(const struct state *state, int64_t now_us, struct situation *out);
-    /* Fills the empty answer that the dashboard shows for a node. */
+    /* Fills the empty *out with the explanation that the dashboard shows for a node. */
     void (*explain_node)(const struct view *view, uint8_t node, int64_t now_us,
                          struct explanation *out);
-    /* Names each lasting fault of its own that the node has, with node_faults_add(). */
+    /* Appends the node's subject-specific faults, with node_faults_add(). */
     void (*node_faults)(const struct state *state, uint8_t node, bool is_brief, struct text *out);
 
-    /* ---- a headless run ---- */
+    /* ---- headless runs ---- */
 
-    /* Writes how the run is set up: a `headline` in place of the usual lines, a `note` below
-     * them, or both. */
+    /* Describes the run's setup: a `headline` that replaces the usual lines, a `note` below them,
+     * or both. */
     void (*narrate_setup)(const struct trace_header *header, struct text *headline,
                           struct text *note);
-    /* Puts out its lines for an event.  Returns true if the usual line is to be left out. */
+    /* Prints the subject's lines for an event.  Returns true to suppress the usual line. */
     bool (*narrate_event)(struct narration_sink *sink, const struct state *before,
                           const struct event *event);
 };
 
-/* Returns this part of a subject, or an empty one. */
+/* Returns the subject's describe part, or an empty one. */
 static inline const struct subject_describe *subject_describe_of(const struct subject *subject) {
     static const struct subject_describe empty;
     return subject->describe != NULL ? subject->describe : &empty;

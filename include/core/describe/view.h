@@ -1,5 +1,5 @@
-/* What a reader is shown of a run besides its state: the story of the last incident, the
- * log, and what programs reported.  Pure folds of events.  Times are cluster time in microseconds.
+/* Display data derived from a run's events, in addition to its state: the latest incident, the
+ * event log, and what programs reported.  Times are cluster time in microseconds.
  *
  * A view takes about 300 KB, so keep it off the stack.
  */
@@ -20,84 +20,85 @@
 
 enum { VIEW_LOG_MAX = 512, VIEW_DROPS_MAX = 16, VIEW_TYPES_MAX = 8, SIDE_CLIENTS = 2 };
 
-/* A line of the log, which leaves out routine events. */
+/* A line of the event log, which omits routine events. */
 struct view_line {
-    struct event event; /* the first of its repetitions */
-    int64_t last_us;    /* the last one */
+    struct event event; /* the first occurrence */
+    int64_t last_us;    /* time of the last occurrence */
     uint32_t repeat_count;
-    struct node_set to; /* a program's SEND: all its receivers in that instant */
+    struct node_set to; /* for a program's EVENT_SEND: all receivers in that instant */
 };
 
-/* A message that was lost, or had no effect where it arrived. */
+/* A message that was lost, or ignored by its receiver. */
 struct view_drop {
     struct state_message flight;
     enum drop_reason reason;
 };
 
-/* What a program last reported, in its own words; "" and TIME_PAST for nothing. */
+/* A program's latest reports, verbatim; "" and TIME_PAST if there are none. */
 struct view_report {
     char role[EVENT_WORD_BYTES];
-    int64_t role_since_us;         /* since when it reports that word; only if there is one */
+    int64_t role_since_us;         /* valid only if `role` is set */
     char reason[EVENT_TEXT_BYTES]; /* for its role or its leader */
     int64_t follows_us;            /* when its leader last changed */
-    int64_t last_alarm_us;         /* its last alarm */
+    int64_t last_alarm_us;
     char stored[EVENT_TEXT_BYTES]; /* only this survives a restart */
     int64_t stored_us;
     char error[EVENT_TEXT_BYTES];
     int64_t error_us;
 };
 
-/* Two imaginary clients, on the first two sides of a cut.  Each sends one write when the cut is
- * made, which a leader on its side acknowledges as soon as it can commit.  If both were
- * acknowledged, the leader that remains after healing keeps only its own side's write. */
+/* Two simulated clients, on the first two sides of a partition.  Each sends one write when the
+ * partition starts, which a leader on its side acknowledges as soon as it can commit.  If both are
+ * acknowledged, only the write on the surviving leader's side is preserved after healing. */
 struct side_clients {
-    bool is_partitioned; /* it still is */
+    bool is_partitioned;
     struct side_client {
-        struct node_set side; /* of the last cut; empty: there was none */
+        struct node_set side; /* in the last partition; empty if there was none */
         enum side_write { SIDE_UNACKNOWLEDGED, SIDE_ACKNOWLEDGED, SIDE_PRESERVED, SIDE_LOST } write;
-        uint8_t leader; /* that acknowledged it */
+        uint8_t leader; /* the leader that acknowledged the write */
     } client[SIDE_CLIENTS];
 };
 
 struct view {
     struct trace_header header;
     uint8_t nodes;
-    uint8_t ring_position[NODES_MAX]; /* [node]: its position on the ring */
-    const struct state *state; /* borrowed, at the same moment; a copy of the view needs its own */
+    uint8_t ring_position[NODES_MAX]; /* indexed by node */
+    const struct state *state;        /* borrowed and in sync; a copied view needs a copied state */
     struct incident incident;
     struct last_election last_election;
     struct side_clients clients;
     struct view_property {
-        uint64_t unexpected;           /* violations that the scenario did not ask for */
+        uint64_t unexpected;           /* violations that the scenario did not expect */
         int64_t first_us;              /* of the first violation, or TIME_PAST */
-        char detail[EVENT_TEXT_BYTES]; /* of that */
+        char detail[EVENT_TEXT_BYTES]; /* of the first violation */
     } property[PROPERTY_COUNT];
     uint64_t violations; /* unexpected ones */
     int drop_count;
-    struct view_drop drops[VIEW_DROPS_MAX]; /* the last ones, oldest first */
-    struct state_message last_delivered;    /* the last delivery; a DROP may follow */
-    uint64_t log_total;                     /* lines ever; the last VIEW_LOG_MAX are kept */
+    struct view_drop drops[VIEW_DROPS_MAX]; /* the most recent, oldest first */
+    struct state_message last_delivered;    /* an EVENT_DROP may follow */
+    uint64_t log_total; /* lines ever logged; the last VIEW_LOG_MAX are retained */
     struct view_line log[VIEW_LOG_MAX];
     struct view_report reported[NODES_MAX];
     struct view_message_type {
-        char name[EVENT_WORD_BYTES]; /* "": free */
-        uint32_t weight;             /* how often it was sent recently */
+        char name[EVENT_WORD_BYTES]; /* "" if the slot is free */
+        uint32_t weight;             /* moving average of the send frequency */
     } type[VIEW_TYPES_MAX];          /* of programs' messages */
     char error[EVENT_TEXT_BYTES];    /* the last error of any program */
     int64_t error_us;
     PRIVATE_STORAGE(38 * 1024); /* see subject_describe.view_on_event */
 };
 
-/* Starts an empty view.  The header is copied; `state` is borrowed, and the caller keeps it up
+/* Initializes an empty view.  The header is copied; `state` is borrowed, and the caller keeps it up
  * to date. */
 void view_init(struct view *self, const struct trace_header *header, const struct state *state);
-/* The next event, before it is folded into the state. */
+/* Updates the view.  Call before `event` is applied to the state. */
 void view_on_event(struct view *self, const struct event *event);
-/* Is a message on its way that a screen shows?  Acknowledgements of hops do not count. */
+/* Returns true if a message other than a hop acknowledgement is in flight. */
 bool view_has_message_in_flight(const struct view *self, int64_t now_us);
-/* Is a program's message routine: of a frequent type, from a node whose role has not changed? */
+/* Returns true if a program's message has a frequent type, and its sender's role has not just
+ * changed. */
 bool view_is_routine(const struct view *self, uint8_t from, const char *type, int64_t sent_us);
-/* Returns how many lines of the log are kept, at most VIEW_LOG_MAX. */
+/* Returns the number of retained log lines, at most VIEW_LOG_MAX. */
 int view_log_count(const struct view *self);
-/* Returns a line of the log; back 0 is the newest.  Requires back < view_log_count(). */
+/* Returns a log line; `age` 0 is the newest.  Requires age < view_log_count(). */
 const struct view_line *view_log_at(const struct view *self, int age);

@@ -8,10 +8,10 @@
 #include "core/election/rules.h"
 #include "core/election/timers.h"
 
-/* All nodes of a run share one configuration, which does not change while it runs. */
+/* Shared by all nodes and constant during a run. */
 struct elect_config {
     uint8_t nodes;           /* NODES_MIN..NODES_MAX */
-    uint8_t next[NODES_MAX]; /* the ring: next[i] comes after i; one cycle over all nodes */
+    uint8_t next[NODES_MAX]; /* next[i] is the successor of node i on the ring */
     enum quorum_policy policy;
     struct timers timers;
     struct rule_set broken;

@@ -1,10 +1,14 @@
-/* One node's election, as a pure state machine.
+/* The election logic of one node, as a pure state machine.
  *
- * Chang-Roberts picks a candidate, and a lease keeps it the only leader.  Messages go around the
- * ring.  A pre-vote carries no vote; it only decides who should try.  A heartbeat is vote request
- * and lease renewal in one, and safety rests on it alone.  A node that votes on it for that leader
- * in that term may vote for no other for a time P.  After that it is free.  A message
- * that returns to its origin without a quorum is ignored.
+ * Chang-Roberts picks a candidate, and a lease makes it the only leader.  Messages travel around
+ * the ring.  A pre-vote only decides who should become a candidate.  A heartbeat is both vote
+ * request and lease renewal, and safety depends on heartbeats alone.  After voting, a node may not
+ * vote for another node until the vote timeout P expires.  A message that returns to its origin
+ * without a quorum is ignored.
+ *
+ * There is no clock, I/O, allocation, global state or randomness, and the state contains no
+ * pointers.  Each step takes a struct input and produces a struct effects.  The threads, the
+ * simulator and the model checker all run this code.
  *
  * Pure: no clock, no I/O, no allocation, no globals, no randomness, no pointers in
  * the state.  What the node may know arrives in a struct input; what it wants
@@ -42,21 +46,21 @@
 enum role { ROLE_FOLLOWER, ROLE_CANDIDATE, ROLE_LEADER, ROLE_COUNT };
 extern const char *const role_names[ROLE_COUNT];
 
-/* What survives a kill.  Written atomically, before a vote under it is sent. */
+/* Persistent state.  Written atomically, before any message that depends on it is sent. */
 struct hard_state {
     uint32_t term;
-    uint8_t voted_for; /* whom it voted for in `term`, or NODE_NONE */
+    uint8_t voted_for; /* the vote in `term`, or NODE_NONE */
 };
 
-/* A hop not yet acknowledged (rule 7). */
+/* A sent message that awaits its acknowledgement (rule 7). */
 struct pending_hop {
     struct message message; /* as sent, with its hop number */
     uint8_t to;
     int64_t deadline_us;
 };
 enum { PENDING_HOPS_MAX = 3 * NODES_MAX }; /* one per (kind, origin) */
-/* The order in which overdue hops are given up: by kind and origin, never by their age.  A
- * resignation goes first, so that its receivers are free to vote for the candidate behind it. */
+/* Orders timed-out hops by kind and origin, not by age.  Resignations come first, so that their
+ * receivers can vote for the next candidate. */
 static inline bool pending_hop_precedes(const struct pending_hop *a, const struct pending_hop *b) {
     const bool is_resignation = a->message.kind == MESSAGE_RESIGNATION;
     if (is_resignation != (b->message.kind == MESSAGE_RESIGNATION))
@@ -66,56 +70,55 @@ static inline bool pending_hop_precedes(const struct pending_hop *a, const struc
     return a->message.origin < b->message.origin;
 }
 
-/* All times are on the node's own monotonic clock. */
+/* The state of one node.  All times are on its local monotonic clock. */
 struct elect {
     uint8_t id;
     enum role role;
     struct hard_state hard_state;
-    bool is_following; /* acknowledges the node it voted for (≠ me) as the leader of its term */
-    int64_t vote_until_us;    /* until then it votes only for hard_state.voted */
-    int64_t lease_until_us;   /* LEADER only, else TIME_PAST */
-    uint32_t lease_term;      /* fencing token: the term in which the lease was granted; else 0 */
-    int64_t last_pre_vote_us; /* its last pre-vote, or one that it gave way to; TIME_PAST: none
-                         since it last voted */
-    bool resigned; /* FOLLOWER only: lets worse candidates pass, until it votes or tries */
+    bool is_following;      /* accepts the other node that it voted for as the leader of its term */
+    int64_t vote_until_us;  /* until then, votes only for hard_state.voted_for */
+    int64_t lease_until_us; /* LEADER only, else TIME_PAST */
+    uint32_t lease_term;    /* fencing token: the term in which the lease was granted; else 0 */
+    /* Last pre-vote started or yielded to; TIME_PAST if none since the last vote. */
+    int64_t last_pre_vote_us;
+    /* FOLLOWER only: supports lower-priority candidates until its next vote or pre-vote. */
+    bool resigned;
     int64_t candidate_since_us; /* CANDIDATE or LEADER, else TIME_PAST */
-    int64_t
-        next_heartbeat_us; /* CANDIDATE or LEADER: when the next heartbeat is due, else TIME_PAST */
-    /* Who has agreed to its last message, itself included.  Empty once that has completed a round
-     * of the ring, and for a follower that is not a candidate. */
+    int64_t next_heartbeat_us;  /* CANDIDATE or LEADER, else TIME_PAST */
+    /* Supporters of this node's last message, including itself.  Empty once that message has
+     * completed the ring, and for a follower with no pre-vote in progress. */
     struct node_set collected_votes;
     uint32_t last_hop; /* last hop number used */
-    uint8_t backoff;   /* how often the wait for an acknowledgement has been doubled */
+    uint8_t backoff;   /* number of times the hop timeout has been doubled */
     uint8_t pending_hop_count;
-    struct pending_hop
-        pending_hops[PENDING_HOPS_MAX]; /* [0, pending_hop_count), in any order; rest zero */
+    struct pending_hop pending_hops[PENDING_HOPS_MAX]; /* unordered; unused entries are zero */
 };
 
 enum input_kind {
-    INPUT_MESSAGE, /* one frame arrived for this node */
+    INPUT_MESSAGE, /* a message has arrived */
     INPUT_TIME,    /* time has passed; see elect_deadline() */
-    INPUT_RESIGN,  /* the node is to hand over (rule 9); nothing happens unless it is LEADER */
+    INPUT_RESIGN,  /* request to resign (rule 9); ignored unless LEADER */
 };
 
 struct input {
     enum input_kind kind;
-    int64_t now_us;               /* the node's clock; never falls */
-    struct membership membership; /* as it is at this very instant */
-    struct message message;       /* INPUT_MESSAGE only; message.from != me */
+    int64_t now_us;               /* local clock; never decreases */
+    struct membership membership; /* current snapshot */
+    struct message message;       /* INPUT_MESSAGE only; never from this node */
 };
 
-/* What a step wants done, in order; every row is performed before the next step. */
+/* The outputs of a step.  The caller performs them in order before the next step. */
 enum effect_kind {
-    EFFECT_PERSIST,  /* write hard_state, before any later SEND of this step */
-    EFFECT_SEND,     /* message to node `to` */
-    EFFECT_PRE_VOTE, /* facts for events, from here on: term, why */
-    EFFECT_ROLE,     /* role, term, why */
-    EFFECT_VOTE,     /* hard_state, until_us = when it expires, why */
-    EFFECT_LEASE,    /* term, until_us, votes, why; call membership_record_grant() */
-    EFFECT_FOLLOW,   /* hard_state, why */
-    EFFECT_RELEASE,  /* hard_state.term and .voted = the vote that has expired, why */
-    EFFECT_SKIP,     /* node `to` did not answer in time */
-    EFFECT_DROP,     /* message, reason */
+    EFFECT_PERSIST,  /* store hard_state before any later EFFECT_SEND */
+    EFFECT_SEND,     /* send `message` to node `to` */
+    EFFECT_PRE_VOTE, /* term, reason; this and the following kinds are reported as events */
+    EFFECT_ROLE,     /* role, term, reason */
+    EFFECT_VOTE,     /* hard_state, until_us (vote expiry), reason */
+    EFFECT_LEASE,    /* term, until_us, votes, reason; call membership_record_grant() */
+    EFFECT_FOLLOW,   /* hard_state, reason */
+    EFFECT_RELEASE,  /* hard_state (the released vote), reason */
+    EFFECT_SKIP,     /* node `to` did not acknowledge in time */
+    EFFECT_DROP,     /* message, drop_reason */
 };
 
 struct effect {
@@ -126,7 +129,7 @@ struct effect {
     enum drop_reason drop_reason;
     struct hard_state hard_state;
     uint32_t term;
-    int64_t until_us; /* the node's own clock */
+    int64_t until_us; /* local clock */
     struct node_set votes;
     struct message message;
 };
@@ -137,66 +140,60 @@ struct effects {
     struct effect items[EFFECTS_MAX];
 };
 
-/* Rule 0: boot or revive.  Overwrites *self.
- *   hard_state what the storage holds; {0, NODE_NONE} on the first boot
- *   hop_start  first hop number minus one; differs between lives of a node, so
- *              that an acknowledgement for an earlier life matches nothing
- *   out        at most one PERSIST (only when `stable-storage` is broken) */
+/* Initializes a node on boot or restart (rule 0).
+ *
+ * `hard_state` is the stored state, or {0, NODE_NONE} on first boot.  Hop numbers start after
+ * `hop_start`, which must differ between incarnations so that stale acknowledgements match nothing.
+ * `out` receives one EFFECT_PERSIST if `stable-storage` is broken, and is otherwise empty.
+ */
 void elect_start(struct elect *self, const struct elect_config *config, uint8_t id,
                  struct hard_state hard_state, uint32_t hop_start, int64_t now_us,
                  struct effects *out);
 
-/* Apply one input: rule 6, then the input, then rule 5, then rule 1.
- *
- *   self    owned by the caller, once started by elect_start().
- *   input   borrowed for the call.
- *   out     overwritten.
- *
- * Total: every input is legal in every state; nothing to return.
- * Ensures: the term never falls (unless `term-order` is broken). */
+/* Applies rule 6, the input, rule 5 and rule 1, in that order, and overwrites *out with the
+ * effects.  Every input is valid in every state.  The term never decreases, unless `term-order` is
+ * broken. */
 void elect_step(struct elect *self, const struct elect_config *config, const struct input *input,
                 struct effects *out);
 
-/* What a step does for an acknowledgement itself, without rules 6, 5 and 1: stops waiting for that
- * hop. */
+/* Handles an acknowledgement like elect_step(), but without applying rules 6, 5 and 1. */
 void elect_handle_ack(struct elect *self, const struct timers *timers, const struct message *ack,
                       int64_t now_us);
 
-/* When INPUT_TIME will next have an effect; call elect_step then (a step too
- * early changes nothing; one INPUT_TIME step handles one missed hop, so ask
- * again after each).  May lie in the past. */
+/* Returns when to next call elect_step() with INPUT_TIME; the time may be in the past.  An early
+ * call is harmless.  Each step handles one timed-out hop, so call this again after each step. */
 int64_t elect_deadline(const struct elect *self, const struct elect_config *config);
 
-/* When rule 1, 5 or 6 is next due: elect_deadline() without the timeouts of hops. */
+/* Returns when rule 1, 5 or 6 is next due: elect_deadline() without the hop timeouts. */
 int64_t elect_role_deadline(const struct elect *self, const struct elect_config *config);
-/* Rule 1: when a follower starts its next pre-vote, unless it votes before. */
+/* Returns when a follower starts its next pre-vote, unless it votes first (rule 1). */
 int64_t elect_pre_vote_deadline(const struct elect *self, const struct elect_config *config);
-/* Rule 2: how long before its vote expires node `id` already supports a pre-vote of `origin`.  For
- * a follower that a better candidate asks on the ring, this is one round without the old leader:
- * (N-1)*d.  Otherwise, and with QUORUM_NONE, it is 0. */
+/* Returns how long before its vote expires node `id` may support a pre-vote from `origin` (rule 2).
+ * For a follower and a higher-priority origin on the ring, this is one round without the old
+ * leader, (N-1)*d.  Otherwise, and with QUORUM_NONE, it is 0. */
 int64_t elect_pre_vote_grace_us(const struct elect_config *config, uint8_t id, enum role role,
                                 uint8_t origin, bool direct);
-/* Rule 7: how long the node waits for an acknowledgement now: TH, or more on slow links. */
+/* Returns the current acknowledgement timeout: TH, with backoff on slow links (rule 7). */
 int64_t elect_hop_timeout_us(const struct elect *self, const struct timers *timers);
 
-/* Does the node hold a lease?  This is the only test of leadership; make it at the instant of
- * acting. */
+/* Returns true if the node holds a valid lease.  This is the only test of leadership; call it
+ * immediately before acting as leader. */
 static inline bool elect_is_leader(const struct elect *self, int64_t now_us) {
     return self->role == ROLE_LEADER && now_us < self->lease_until_us;
 }
-/* Has the node's vote ended, so that it may vote for any node? */
+/* Returns true if the node's last vote has expired, so that it may vote for any node. */
 static inline bool elect_can_vote(const struct elect *self, int64_t now_us) {
     return now_us >= self->vote_until_us;
 }
 
-/* Does the node follow `leader`, or is it that leader itself? */
+/* Returns true if the node follows `leader` or is `leader`. */
 static inline bool elect_accepts_leader(const struct elect *self, uint8_t leader, int64_t now_us) {
     return self->id == leader || (self->is_following && self->hard_state.voted_for == leader &&
                                   !elect_can_vote(self, now_us));
 }
 
-/* Asserts the facts that hold in every reachable state of an unbroken node. */
+/* Asserts the invariants of every reachable state. */
 void elect_check_invariants(const struct elect *self, const struct elect_config *config);
 
-/* A ring in the given order.  Requires: order holds each of [0, nodes) once. */
+/* Sets the ring order.  `order` must be a permutation of [0, nodes). */
 void elect_set_ring(struct elect_config *config, const uint8_t *order, uint8_t nodes);

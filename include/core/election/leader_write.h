@@ -1,11 +1,9 @@
-/* The leader's periodic work and the fence that protects it.
+/* The leader's periodic writes to a shared resource, and fencing.
  *
- * A leader writes only while its lease runs, tested at the instant of acting.
- * It writes to a shared resource and shows its fencing token, the term of its
- * lease.  A leader that froze between test and write arrives late; the fence
- * refuses it because its successor has been there (property S8, which holds
- * even when clocks break every bound).  The fence knows numbers, not leaders: rule 4
- * ensures that no two leaders share one.
+ * A leader writes only while it holds a lease.  Each write carries a fencing token, the term of
+ * that lease.  If the leader is paused between checking its lease and writing, the resource rejects
+ * the late write because it has seen the successor's higher token.  This holds even if clocks
+ * exceed the drift bound.  Rule 4 ensures that no two leaders share a token.
  */
 #pragma once
 
@@ -16,12 +14,11 @@
 #include "core/election/elect.h"
 
 struct write_schedule {
-    int64_t next_us; /* on the node's clock; TIME_PAST: as soon as it leads */
-    uint32_t term;   /* of the writes counted; a new term starts at 1 */
+    int64_t next_us; /* local clock; TIME_PAST: as soon as the node leads */
+    uint32_t term;   /* the term that `count` refers to */
     uint32_t count;
 };
 
-/* One write on its way to the resource. */
 struct leader_write {
     uint8_t node;
     uint32_t term; /* fencing token */
@@ -34,14 +31,14 @@ void leader_write_init(struct write_schedule *self);
  * next one is scheduled.  The writes of each term are numbered from 1. */
 bool leader_write_step(struct write_schedule *self, const struct elect_config *config,
                        const struct elect *elect, int64_t now_us, struct leader_write *out);
-/* When leader_write_step should be called next; TIME_NEVER unless the node leads. */
+/* Returns when to next call leader_write_step(), or TIME_NEVER if the node is not the leader. */
 int64_t leader_write_deadline(const struct write_schedule *self, const struct elect *elect,
                               int64_t now_us);
 
-/* The resource: accepts a write unless a greater fencing token was accepted before. */
+/* The shared resource.  It rejects a write whose token is lower than one already accepted. */
 struct fence {
     uint32_t highest_token;
 };
 
-/* Returns whether a write with the fencing token `term` is accepted, and remembers it if so. */
+/* Returns true, and records the token, if a write with the fencing token `term` is accepted. */
 bool fence_accepts(struct fence *self, uint32_t term);

@@ -1,20 +1,19 @@
-/* The membership: the list of who counts in the quorum policy `active`.
+/* Dynamic membership for the quorum policy `active`: the nodes that count towards a quorum.
  *
- * Killing removes a node from the list, reviving adds it; a partition or a
- * pause changes nothing.  There is one leader in a term (S1) and one lease at a time (S2)
- * because (a) a node leaves only once it is dead, (b) the list changes by one node at a time,
- * (c) two changes lie at least L/(1-rho) apart (the first is made at once, later ones queue).
- * A revived node joins only P+H+R after its revival.  Kept by the engine, on
- * cluster time; the nodes only read a struct membership.
+ * Killing a node removes it and reviving it adds it; partitions and pauses change nothing.  There
+ * is one leader per term and one lease at a time because (a) a node leaves only when it is down,
+ * (b) the membership changes by one node at a time, and (c) changes are at least L/(1-rho) apart
+ * (see timers.h).  A revived node joins only after P+H+R.  The engine maintains the membership in
+ * cluster time; nodes only read a snapshot.
  *
- * Quorums of lists that lie further apart need have no node in common, so votes
- * alone do not make terms rise from leader to leader.  The list remembers the
- * greatest term in which a lease was granted: up to it no other node gets one (rule 4).
+ * Quorums that are several changes apart need not intersect, so votes alone do not make terms
+ * increase from leader to leader.  The manager therefore records the highest term in which a lease
+ * was granted, and no other node may get a lease up to that term (rule 4).
  *
- *    member --killed--> leaving (dead, still counted) --turn--> absent
- *    leaving --revived--> member           (the removal is cancelled)
- *    absent --revived--> joining (alive, not yet counted) --turn--> member
- *    joining --killed--> absent            (the joining is cancelled)
+ *    member  --killed-->  leaving (down, still counted)  --delay--> absent
+ *    leaving --revived--> member (removal cancelled)
+ *    absent  --revived--> joining (up, not yet counted)  --delay--> member
+ *    joining --killed-->  absent (join cancelled)
  */
 #pragma once
 
@@ -25,24 +24,24 @@
 #include "core/election/rules.h"
 #include "core/election/timers.h"
 
-/* What a node may know of the list, read at one instant. */
+/* A snapshot of the membership, as nodes see it. */
 struct membership {
     struct node_set members;
-    struct node_set absent; /* known dead: neither member nor joining; may be skipped at once */
-    uint32_t granted_term;  /* greatest term in which a lease was granted; 0: none yet */
+    struct node_set absent; /* known to be down (neither member nor joining); skipped on the ring */
+    uint32_t granted_term;  /* highest term in which a lease was granted, or 0 */
 };
 
 struct membership_change {
     uint8_t node;
-    bool is_join;     /* else leave */
-    int64_t ready_us; /* not before */
+    bool is_join;     /* false: leave */
+    int64_t ready_us; /* earliest time to apply the change */
 };
 
 struct membership_manager {
     uint8_t nodes;
     uint8_t pending_count;
     struct node_set members;
-    uint32_t version;      /* 1 at the start, +1 with each change */
+    uint32_t version;      /* starts at 1; incremented on each change */
     uint32_t granted_term; /* as in struct membership */
     int64_t changed_us;    /* last change; TIME_PAST before the first */
     int64_t change_delay_us;
@@ -50,27 +49,28 @@ struct membership_manager {
     struct membership_change pending[NODES_MAX]; /* oldest first; each node at most once */
 };
 
-/* All nodes are members; version 1.  With `membership-delay` broken, no change waits. */
+/* Starts with all nodes as members.  If the rule `membership-delay` is broken, changes are not
+ * delayed. */
 void membership_init(struct membership_manager *self, uint8_t nodes, const struct timers *timers,
                      struct rule_set broken);
-/* The node is dead, and its thread is gone.  No-op for a node that is leaving or absent. */
+/* Queues the removal of a killed node whose thread has exited.  No-op if it is leaving or
+ * absent. */
 void membership_on_kill(struct membership_manager *self, uint8_t node, int64_t now_us);
-/* The node has been started again. No-op for a member that is not leaving. */
+/* Queues the addition of a restarted node.  No-op for a member that is not leaving. */
 void membership_on_revive(struct membership_manager *self, uint8_t node, int64_t now_us);
-/* Make the next change if one is ready and the membership delay is over; at most one.
- * True when the list changed: call again until false. */
+/* Applies at most one due change and returns true if it did.  Call repeatedly until it returns
+ * false. */
 bool membership_advance(struct membership_manager *self, int64_t now_us);
-/* A node was granted or renewed a lease in this term: to be called before the next
- * step of any node reads the membership. */
+/* Records that a lease was granted or renewed in `term`.  Call before any node takes its next
+ * step. */
 void membership_record_grant(struct membership_manager *self, uint32_t term);
-/* When membership_advance will next have something to do; TIME_NEVER when nothing waits. */
+/* Returns when the next change is due, or TIME_NEVER if none is queued. */
 int64_t membership_next_change_us(const struct membership_manager *self);
 
-/* What a node may know of the membership now. */
 struct membership membership_snapshot(const struct membership_manager *self);
 
-/* The revived nodes that are not members yet. */
+/* Returns the revived nodes that are not members yet. */
 struct node_set membership_joining(const struct membership_manager *self);
 
-/* The dead nodes that are still members. */
+/* Returns the killed nodes that are still members. */
 struct node_set membership_leaving(const struct membership_manager *self);

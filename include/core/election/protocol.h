@@ -1,13 +1,9 @@
-/* The rules of the protocol by number, in words for people.
- *
- * What election/elect.c does, one row per rule: `ringleader list rules` and
- * every answer to "why?" quote it.  Within one step rule 6 comes first, then the
- * input (rules 2, 3, 4, 9), then rule 5, then rule 1.
- */
+/* User-facing descriptions of the numbered protocol rules in election/elect.c.  They are quoted by
+ * `ringleader list rules` and by explanations. */
 #pragma once
 
-/* symbol, name, when, what, the function in src/core/election/elect.c.  The symbols are in
- * the order of the rules' numbers. */
+/* Columns: symbol, name, condition, action, implementing function.  Rows are in rule number
+ * order. */
 #define PROTOCOL_RULES(X)                                                                          \
     X(START, "starting", "A node starts, or is revived.",                                          \
       "The node reads its term and its last vote from stable storage. If it has ever voted, it "   \
@@ -67,7 +63,7 @@
       "on the pre-vote of every other node.",                                                      \
       "on_resign")
 
-/* In which order one step goes through them. */
+/* The order in which one step applies the rules. */
 #define PROTOCOL_ORDER                                                                             \
     "In each step a node first applies rule 6. It then handles its input (rules 2, 3, 4, 7 "       \
     "and 9), and last it applies rule 5 and rule 1."

@@ -1,7 +1,5 @@
-/* When is a set of votes enough?
- *
- * Vocabulary: corosync votequorum(5).  What each policy guarantees: README.
- */
+/* Quorum policies.  The terminology follows corosync's votequorum(5); the README lists the
+ * guarantees of each policy. */
 #pragma once
 
 #include <stdbool.h>
@@ -23,14 +21,14 @@ enum quorum_policy {
 
 extern const struct quorum_policy_info { const char *name, *help; } quorum_table[QUORUM_COUNT];
 
-/* Are `votes` more than half of the nodes that count?  `nodes` is how many are configured, and
- * `members` is the membership.  QUORUM_ACTIVE reads only the latter, and an empty one has no
- * quorum.  With QUORUM_NONE any votes will do. */
+/* Returns true if `votes` is a majority: of `members` under QUORUM_ACTIVE, or of all `nodes` under
+ * QUORUM_MAJORITY.  An empty membership has no quorum.  Always true under QUORUM_NONE. */
 bool quorum_reached(enum quorum_policy policy, uint8_t nodes, struct node_set members,
                     struct node_set votes);
-/* Do some of `running` make a quorum and all reach each other, both ways?  blocked[from]: whom
- * that node does not reach.  Other cuts do not matter: such a ring must elect a leader (L1). */
+/* Returns true if some subset of `running` is a quorum whose nodes all reach each other in both
+ * directions.  Such a cluster must elect a leader.  blocked[i] holds the nodes that node i cannot
+ * reach. */
 bool quorum_is_connected(enum quorum_policy policy, uint8_t nodes, struct node_set members,
                          struct node_set running, const struct node_set blocked[]);
-/* How many votes a quorum takes: for "2 of 3 needed". 1 for QUORUM_NONE. */
+/* Returns the number of votes in a quorum; 1 for QUORUM_NONE. */
 uint8_t quorum_size(enum quorum_policy policy, uint8_t nodes, struct node_set members);

@@ -1,16 +1,13 @@
-/* Why a node did what it did, and why a message had no effect.
- *
- * The protocol names its reason where it decides; the event carries it, so that explanations can
- * look it up instead of deciding again.
- */
+/* Reason codes for a node's decisions and for dropped messages.  Events carry these codes, so that
+ * explanations need not repeat the protocol's logic. */
 #pragma once
 
 #include <stdbool.h>
 
-/* The reasons for a pre-vote, a change of role, a vote, a lease, following, and sending a
- * message.  Columns: symbol, number of the rule, words. */
+/* Reasons for a pre-vote, role change, vote, lease, new leader or send.  Columns: symbol, rule
+ * number, description. */
 #define REASONS(X)                                                                                 \
-    X(NONE, 0, "not told") /* of answers to a hop */                                               \
+    X(NONE, 0, "not told") /* for acknowledgements */                                              \
     X(PRE_VOTE_WON, 2, "its pre-vote showed that a quorum would vote for it")                      \
     X(QUORUM_VOTED, 4, "a quorum voted for it in time")                                            \
     X(TERM_NEEDED, 4, "a node that is free to vote needs a higher term")                           \
@@ -50,21 +47,20 @@ extern const struct reason_info {
     const char *description;
 } reason_table[REASON_COUNT];
 
-/* Rules 6 and 9: the node gives up leading, and its vote for itself with it. */
+/* Returns true if the node steps down and releases its vote for itself (rules 6 and 9). */
 static inline bool reason_is_step_down(enum reason reason) {
     return reason == REASON_LEASE_EXPIRED || reason == REASON_CANDIDATE_TIMEOUT ||
            reason == REASON_RESIGNED;
 }
-/* Rule 3: the node does not vote for a heartbeat. */
+/* Returns true if the node denies its vote to a heartbeat (rule 3). */
 static inline bool reason_rejects_vote(enum reason reason) {
     return reason == REASON_VOTE_STILL_VALID || reason == REASON_LOW_TERM;
 }
 
-/* Why a message had no effect, or less than it could.  Expected on real
- * networks: counted and traced, never an error.  The first group is the
- * channel's (the message never arrived); the second the protocol's (it arrived,
- * or its attempt was given up); from NOT_FOLLOWER on it was back at its origin.  Columns: symbol,
- * name, arrived?, words. */
+/* Reasons for dropping a message.  Drops are normal: they are counted and traced, but are never
+ * errors.  Columns: symbol, name, arrived, description.  `arrived` is false if the network dropped
+ * the message and true if the protocol did.  From NOT_FOLLOWER on, the message had returned to its
+ * origin. */
 #define DROP_REASONS(X)                                                                            \
     X(PARTITION, "partition", false, "the link is cut")                                            \
     X(DOWN, "down", false, "the receiver is down")                                                 \

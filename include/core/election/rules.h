@@ -1,9 +1,7 @@
-/* The rules that can be broken on purpose (`--break NAME`).
+/* Safeguards that `--break NAME` can disable.
  *
- * One row per rule: symbol, number of the protocol's rule it belongs to (-1: none), name, what is
- * removed or changed, the property that then fails.  The code of the unbroken protocol asks
- * rule_is_broken() at the one place where the rule is applied, so deleting a rule and breaking it
- * by name are the same edit.
+ * Columns: symbol, protocol rule number (-1: none), name, the change in behaviour, the resulting
+ * symptom.  The protocol calls rule_is_broken() at the one place where each rule applies.
  */
 #pragma once
 
@@ -67,16 +65,15 @@ enum rule {
 };
 _Static_assert(RULE_COUNT <= 32, "a rule_set holds every rule");
 
-/* Which rules are broken; bit i is enum rule i.  Empty in the real protocol. */
+/* A set of broken rules; bit i is enum rule i.  Empty in the real protocol. */
 struct rule_set {
     uint32_t bits;
 };
 
-/* Is this rule among those that are broken on purpose? */
 static inline bool rule_is_broken(struct rule_set broken, enum rule rule) {
     return (broken.bits >> rule & 1u) != 0;
 }
-/* Returns a copy of the set in which this rule is broken, too. */
+/* Returns the set with `rule` added. */
 static inline struct rule_set rule_break(struct rule_set broken, enum rule rule) {
     return (struct rule_set){ broken.bits | 1u << rule };
 }
@@ -84,7 +81,7 @@ static inline struct rule_set rule_break(struct rule_set broken, enum rule rule)
 extern const struct rule_info {
     int number;
     const char *name, *change;
-    const char *symptom; /* how that shows: "violates single leader" */
+    const char *symptom; /* e.g. "violates single leader" */
 } rule_table[RULE_COUNT];
-/* RULE_COUNT when there is no such rule. */
+/* Returns the rule with this name, or RULE_COUNT. */
 enum rule rule_by_name(const char *name);

@@ -1,8 +1,8 @@
-/* Every timer of the protocol, derived, and its inequalities.
+/* Protocol timers: their defaults, the inequalities between them, and recovery bounds.
  *
- * All values are microseconds unless the name says otherwise.  d = hop,
- * TH = hop_timeout, H = heartbeat, L = lease, P = vote_timeout, E = pre_vote_interval,
- * R = ring = N*d + f*TH with f the number of unreachable nodes to survive.
+ * Formulas use these symbols: d = hop delay, TH = hop timeout, H = heartbeat interval, L = lease, P
+ * = vote timeout, E = pre-vote interval, rho = clock drift bound, N = node count.  R = N*d + f*TH
+ * is one round of the ring with f unreachable nodes.
  *
  * Source of the safety inequality: Gray & Cheriton, SOSP 1989, section 5 (clock
  * drift); Ongaro 2014, section 6.4.1.
@@ -16,8 +16,7 @@
 #include "core/base/time.h"
 #include "core/election/quorum.h"
 
-/* One row per timer a user can set: symbol, field, word in scenarios and
- * options, help.  0 in a struct timers passed to timers_derive means "derive". */
+/* The configurable timers.  Columns: symbol, field, name in scenarios and options, help. */
 #define TIMERS(X)                                                                                  \
     X(HOP, hop_us, "hop", "delay of one hop, d")                                                   \
     X(HOP_TIMEOUT, hop_timeout_us, "hop-timeout",                                                  \
@@ -35,15 +34,15 @@ struct timers {
     int64_t stagger_us;      /* D: node i waits i*D longer before a pre-vote */
     int64_t ring_us;         /* R, always derived */
     int64_t leader_write_us; /* interval of the leader's writes, always derived */
-    int64_t drift_ppm;       /* rho: how wrong a node's clock rate may be */
+    int64_t drift_ppm;       /* rho: bound on a node's clock rate error */
 };
 
 enum { DRIFT_PPM_DEFAULT = 10000, DRIFT_PPM_MAX = 500000 };
 
-/* The longest timer timers_derive takes: all that follows from it still fits. */
+/* The largest timer that timers_derive() accepts; derived values cannot overflow. */
 #define TIMER_MAX_US (INT64_C(1000000000) * US_PER_S)
 
-/* Symbol, the inequality as a formula, and in words. */
+/* Columns: symbol, formula, description. */
 #define TIMER_INEQUALITIES(X)                                                                      \
     X(VOTE_COVERS_LEASE, "P*(1-rho) >= L*(1+rho)",                                                 \
       "the vote timeout must outlast the lease, even if clocks drift")                             \
@@ -62,46 +61,45 @@ enum timer_inequality {
     INEQUALITY_COUNT
 };
 
-/* Fill what is 0 in *wanted and compute the derived fields.
- * Requires NODES_MIN <= nodes <= NODES_MAX, timers from 0 to TIMER_MAX_US.  wanted->hop_us == 0
- * means 1 ms; wanted->drift_ppm is taken as it is. */
+/* Returns *requested with defaults for timers that are 0, and with the derived fields set.  The
+ * default hop is 1 ms; drift_ppm has no default.  Requires NODES_MIN <= nodes <= NODES_MAX and
+ * timers from 0 to TIMER_MAX_US. */
 struct timers timers_derive(uint8_t nodes, enum quorum_policy policy,
                             const struct timers *requested);
 
-/* Do these timers satisfy the inequality? */
 bool timers_satisfy(const struct timers *self, enum timer_inequality inequality);
-/* The first inequality that does not hold; INEQUALITY_COUNT if all do. */
+/* Returns the first violated inequality, or INEQUALITY_COUNT. */
 enum timer_inequality timers_first_violation(const struct timers *self);
-/* Does a lease outlast the loss of one heartbeat: L >= 2H + R?  The derived one does. */
+/* Returns true if a lease survives one lost heartbeat (L >= 2H + R), as the default lease does. */
 bool timers_tolerate_lost_heartbeat(const struct timers *self);
-/* The length of a duration with these timers.  Requires: at most a thousand times a timer. */
+/* Converts a duration to microseconds.  Requires at most 1000 times a timer. */
 int64_t timers_duration_us(const struct timers *self, struct duration duration);
-/* Writes what the inequality demands, and the timers in it: "the hop timeout must be longer than
- * two hops: hop-timeout 2ms, hop 1ms".  tick_us: 0, or how long a tick is where times are counted
- * in ticks: "lease 3 ticks". */
+/* Describes an inequality and its timers: "the hop timeout must be longer than two hops:
+ * hop-timeout 2ms, hop 1ms".  If tick_us is not 0, prints times in ticks of that length: "lease 3
+ * ticks". */
 void timers_explain(const struct timers *self, enum timer_inequality inequality, int64_t tick_us,
                     struct text *out);
 
-/* L1: the longest time without an agreed leader once faults have stopped.
+/* Returns the maximum time without an agreed leader once faults have stopped: L + P + max(E+4R,
+ * 2H+2R).
  *
- * After any history: L + P + max(E+4R, 2H+2R).  A candidate may send heartbeats for another L,
- * and be bound for P after that.  Then either there is no leader and an election takes E+4R; or
- * another node leads in the term in which this one voted for itself.  In that case one heartbeat
- * reports that a higher term is needed and the next one has it (rules 3 and 4), each within H.
- *
- * Where links are cut one way, two candidates that do not hear each other may split the votes
- * once: L + P more.  That is measured, not derived. */
+ * A candidate may send heartbeats for another L, and its vote lasts for P after that.  Then either
+ * there is no leader and an election takes E+4R, or another node leads in the candidate's term.  In
+ * that case one heartbeat learns that a higher term is needed and the next one uses it (rules 3 and
+ * 4), each within H.
+ */
 int64_t timers_recovery_us(const struct timers *self);
 
-/* The bound of timers_recovery_us() where links are cut one way: L + P more. */
+/* Returns the recovery bound under one-way cuts, which is L + P longer: two candidates that cannot
+ * reach each other may split the vote once.  This addition is measured, not derived. */
 int64_t timers_partial_partition_recovery_us(const struct timers *self);
 
-/* The longest time without a leader after the leader has crashed: P+E+3R. */
+/* Returns the maximum time without a leader after the leader crashes: P+E+3R. */
 int64_t timers_crash_recovery_us(const struct timers *self);
-/* The longest time without a leader after an acknowledged one has resigned in a whole ring: 3R.
- * A release, a pre-vote and a heartbeat go round, and no node waits for a vote to end. */
+/* Returns the maximum time without a leader after an agreed leader resigns in an intact ring: 3R,
+ * one round each for the resignation, a pre-vote and a heartbeat. */
 int64_t timers_handover_us(const struct timers *self);
-/* A revived node joins the membership this much later: P+H+R. */
+/* Returns the delay before a revived node joins the membership: P+H+R. */
 int64_t timers_join_delay_us(const struct timers *self);
-/* Two changes of the membership lie at least this far apart: L/(1-rho). */
+/* Returns the minimum time between two membership changes: L/(1-rho). */
 int64_t timers_membership_delay_us(const struct timers *self);

@@ -1,4 +1,4 @@
-/* The built-in election as a kind of node, with its membership and its leader's writes. */
+/* The node kind that runs the built-in election, including membership and the leader's writes. */
 #pragma once
 
 #include <stdint.h>
@@ -7,18 +7,17 @@
 
 struct network;
 
-/* The kind of node that network_init() chooses. */
+/* The default node kind of network_init(). */
 extern const struct node_kind elect_node_kind;
 
-/* Lets the node write to the shared resource if it leads and a write is due.  A call that is too
- * early does no harm.  Requires network_is_running().  If a pause was ordered for the middle of a
- * write, the node freezes between testing its lease and sending: the case that fencing is for. */
+/* Writes to the shared resource if the node leads and a write is due.  An early call is harmless.
+ * Requires network_is_running().  After `pause before-write`, the node pauses between checking its
+ * lease and sending, which is the case that fencing protects against. */
 void network_leader_write(struct network *self, uint8_t node);
-/* When to call network_leader_write() next, in cluster time, or TIME_NEVER.  It may be in the past.
- */
+/* Returns the cluster time at which to next call network_leader_write(), possibly in the past, or
+ * TIME_NEVER. */
 int64_t network_next_leader_write_us(const struct network *self, uint8_t node);
-/* The oldest write in flight reaches the resource.  This is due at network_next_write_us(). */
+/* Delivers the oldest write in flight to the resource.  Call it at network_next_write_us(). */
 void network_deliver_write(struct network *self);
-/* Makes the changes of the membership that are due; the next is due at membership_next_change_us().
- */
+/* Applies the membership changes that are due.  Call it again at membership_next_change_us(). */
 void network_update_membership(struct network *self);

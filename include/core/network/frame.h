@@ -1,4 +1,4 @@
-/* Messages on their way. */
+/* Frames: messages in flight between nodes. */
 #pragma once
 
 #include <stdbool.h>
@@ -8,21 +8,21 @@
 #include "core/election/message.h"
 #include "core/trace/event.h"
 
-/* The message of a program, or a network packet.  Borrowed: a transport keeps a copy. */
+/* The payload of a program's message or a network packet.  Borrowed; a transport must copy it. */
 struct body {
-    bool unreported; /* causes no events: our error replies, most packets */
+    bool unreported; /* emits no events (our error replies, most packets) */
     char type[EVENT_WORD_BYTES];
     size_t length; /* in bytes, of `json` or `ethernet_frame` */
     union {
         const char *json;           /* of a program */
         const void *ethernet_frame; /* of a packet */
     };
-    bool is_forwarded; /* its sender says that it is from `src`; NODE_NONE: from ringleader */
+    bool is_forwarded; /* the sender says that it came from `src` (NODE_NONE: from ringleader) */
     uint8_t src;
-    bool implies_leader; /* it shows that `leader` leads, which need not be its sender */
+    bool implies_leader; /* shows that `leader`, not necessarily the sender, leads */
     uint8_t leader;
-    /* Only a packet has the rest; `routine`, `packets` and `bytes` go into struct event. */
-    const char *detail; /* shown in place of the frame; may be NULL */
+    /* Packets only.  `routine`, `packets` and `bytes` are copied to struct event. */
+    const char *detail; /* displayed instead of the frame; may be NULL */
     bool routine;
     uint32_t packets, bytes;
 };
@@ -30,9 +30,9 @@ struct body {
 struct frame {
     struct message message;
     uint8_t to;
-    uint64_t id;             /* unique in a run, rising in the order of sending */
-    int64_t due_us;          /* not delivered before */
-    uint32_t generation;     /* of its link when it was sent: a cut since then loses it */
+    uint64_t id;             /* unique in a run; increases in send order */
+    int64_t due_us;          /* earliest delivery time */
+    uint32_t generation;     /* link generation at send time; a later cut drops the frame */
     bool reordered;          /* may overtake and be overtaken */
     const struct body *body; /* NULL in the built-in election */
 };

@@ -1,5 +1,8 @@
-/* Facts as events, the same for simulator, threads and explorer.  Node times become cluster
- * times here.  Each function overwrites all of *out, padding too: events are compared as bytes. */
+/* Event constructors, shared by the simulator, the threads and the model checker.
+ *
+ * They convert node-local times to cluster time.  Each overwrites all of *out, including padding,
+ * because events are compared bytewise.
+ */
 #pragma once
 
 #include <stdbool.h>
@@ -14,48 +17,46 @@
 #include "core/trace/command.h"
 #include "core/trace/event.h"
 
-/* The id of a message in the trace, and its receiver. */
+/* A message's ID in the trace, and its receiver. */
 struct envelope {
     uint64_t id;
     uint8_t to;
 };
 
-/* An event with only its kind, its node (or NODE_NONE) and its cluster time. */
+/* Makes an event with only a kind, a node (or NODE_NONE) and a cluster time. */
 void make_event(struct event *out, int64_t t_us, enum event_kind kind, uint8_t node);
 
 enum start_kind { START_FIRST, START_REVIVED };
 
-/* START, with the state that elect_start() has left. */
+/* Makes an EVENT_START from the state after elect_start(). */
 void make_event_start(struct event *out, int64_t t_us, const struct elect *elect,
                       const struct node_clock *clock, enum start_kind kind);
 
-/* COMMAND, with a copy of the command. */
 void make_event_command(struct event *out, int64_t t_us, const struct command *command);
 
-/* MEMBERSHIP: the members, and who waits to join or to leave. */
 void make_event_membership(struct event *out, int64_t t_us,
                            const struct membership_manager *membership);
-/* Makes the event of a message that is sent.  `origin` is the clock of the node that created it, on
- * which a heartbeat's sent_us was read.  The caller adds `reordered` and `copy_of`. */
+/* Makes an EVENT_SEND.  `origin` is the clock of the message's creator, which a heartbeat's sent_us
+ * refers to.  The caller sets `reordered` and `copy_of`. */
 void make_event_send(struct event *out, int64_t t_us, const struct message *message,
                      struct envelope envelope, const struct node_clock *origin);
 
-/* DELIVER, an event of the receiver. */
+/* Makes an EVENT_DELIVER at the receiver. */
 void make_event_deliver(struct event *out, int64_t t_us, const struct message *message,
                         struct envelope envelope);
 
-/* DROP, an event of `node`, which may be the sender or the receiver. */
+/* Makes an EVENT_DROP at `node`, which is the sender or the receiver. */
 void make_event_drop(struct event *out, int64_t t_us, const struct message *message,
                      struct envelope envelope, uint8_t node, enum drop_reason reason);
 
-/* LEADER_WRITE: a leader has tested its lease and begins a write. */
+/* Makes an EVENT_LEADER_WRITE: a leader has checked its lease and starts a write. */
 void make_event_leader_write(struct event *out, int64_t t_us, const struct leader_write *write);
-/* Makes the event of a write that reaches the shared resource.  `highest` is the greatest fencing
- * token that the resource has accepted. */
+/* Makes an EVENT_WRITE: a write reaches the shared resource.  `highest` is the highest fencing
+ * token accepted so far. */
 void make_event_write(struct event *out, int64_t t_us, const struct leader_write *write,
                       bool accepted, uint32_t highest);
-/* Makes the event for an effect of `node`.  `version` is that of the membership, or 0 unless the
- * policy is `membership`.  `envelope` names the message of an EFFECT_DROP.  Returns false, and
- * leaves *out untouched, for PERSIST and SEND. */
+/* Makes the event for an effect of `node`.  `version` is the membership version, or 0 unless the
+ * policy is `membership`.  `envelope` identifies the message of an EFFECT_DROP.  For EFFECT_PERSIST
+ * and EFFECT_SEND, returns false and leaves *out unchanged. */
 bool make_event_effect(struct event *out, int64_t t_us, const struct effect *effect, uint8_t node,
                        const struct node_clock *clock, uint32_t version, struct envelope envelope);

@@ -1,9 +1,8 @@
-/* What happens to nodes of any kind: links, faults, crashes and clocks.
+/* The network model for any kind of node: links, faults, crashes and clocks.
  *
- * Threads and simulator drive the same ring.  It is plain data without a lock: a driver sets now_us
- * and then calls it, and all events of that call carry this time, in the order of their effects.
- * Times are cluster time unless they are named local or are in struct elect or struct
- * write_schedule.
+ * The threads and the simulator both drive it.  It has no lock.  A driver sets now_us before each
+ * call, and all events of that call carry this time, in causal order.  Times are cluster time,
+ * unless they are named "local" or are in struct elect or struct write_schedule.
  */
 #pragma once
 
@@ -27,121 +26,120 @@
 #include "core/trace/cuts.h"
 #include "core/trace/event.h"
 
-/* One direction between two nodes. */
+/* A directed link between two nodes. */
 struct network_link {
     int64_t delay_us; /* on top of the hop delay */
     uint32_t loss_ppm, duplicate_ppm, reorder_ppm;
-    int64_t last_due_us; /* no later message arrives before this … */
-    uint32_t generation; /* … unless the link has been cut since */
+    int64_t last_due_us; /* delivery time of the last ordered message */
+    uint32_t generation; /* when last_due_us was set; a later cut invalidates it */
 };
 
 struct network_node {
-    bool alive, paused;       /* the driver keeps the messages for a paused node, in order */
-    bool is_waiting_for_disk; /* a program waits for its disk, and takes no message meanwhile */
-    bool is_wiped;            /* its disk is to be emptied before its next start */
-    uint32_t incarnations;    /* how often it was started */
+    bool alive, paused;       /* the driver queues the messages of a paused node */
+    bool is_waiting_for_disk; /* a program blocked on its disk receives no messages */
+    bool is_wiped;            /* empty its disk before the next start */
+    uint32_t incarnations;    /* number of starts */
     struct node_clock clock;
-    int64_t clock_offset_us; /* its wall clock is so far ahead; this survives a kill */
-    /* ---- of the built-in election */
-    bool pause_armed; /* will freeze in its next write, between lease test and write */
-    bool holds_write; /* froze there: `held_write` leaves when it resumes */
+    int64_t clock_offset_us; /* wall clock offset; survives a kill */
+    /* ---- built-in election only ---- */
+    bool pause_armed; /* will pause between the next lease check and write */
+    bool holds_write; /* paused there; held_write is sent on resume */
     struct leader_write held_write;
     struct hard_state hard_state; /* survives a kill */
     struct node_set votes;        /* of its last lease */
     struct write_schedule write_schedule;
-    struct elect elect;                         /* meaningless unless alive */
-    uint64_t pending_hop_ids[PENDING_HOPS_MAX]; /* message ids of elect.waiting[] */
+    struct elect elect;                         /* valid only while alive */
+    uint64_t pending_hop_ids[PENDING_HOPS_MAX]; /* message IDs of elect.pending_hops[] */
 };
 
 enum { NETWORK_WRITES_MAX = 32 }; /* beyond this, the oldest arrives early */
 
 struct network {
     struct elect_config config;
-    /* borrowed; set before the first start */
+    /* Borrowed; set these before the first start. */
     const struct node_kind *kind;
-    struct rng *rng;         /* draws the faults of messages; may be NULL while there are none */
+    struct rng *rng;         /* for message faults; may be NULL while there are none */
     struct event_sink *sink; /* may be NULL */
-    /* Keeps a frame until it is due; then the driver calls network_receive().  False: it is full.
-     */
+    /* Queues a frame until it is due; then the driver calls network_receive().  Returns false if
+     * the queue is full. */
     bool (*transport)(struct network *network, const struct frame *frame);
-    int64_t now_us;   /* set by the driver; never falls */
+    int64_t now_us;   /* set by the driver; never decreases */
     uint64_t last_id; /* of a message */
     uint64_t events;  /* emitted so far */
-    enum err err;     /* a node cannot go on (no process, no memory): the run is over */
+    enum err err;     /* a fatal node error (no process, no memory) that ends the run */
     struct err_info info;
     struct cuts cuts;
     struct network_link link[NODES_MAX][NODES_MAX]; /* [from][to] */
     struct network_node node[NODES_MAX];
-    /* ---- of the built-in election */
+    /* ---- built-in election only ---- */
     struct fence fence;
     uint8_t write_count;
-    struct network_write { /* on its way to the shared resource, which takes one hop */
+    struct network_write { /* in flight to the shared resource, for one hop */
         struct leader_write write;
         int64_t due_us;
     } write[NETWORK_WRITES_MAX];
-    struct membership_manager
-        membership; /* kept under every policy: nodes that are off it are skipped at once */
+    struct membership_manager membership; /* maintained under every policy, to skip absent nodes */
 };
 
-/* Nodes of the built-in election, all dead, at time 0. */
+/* Initializes a network of built-in election nodes, all down, at time 0. */
 void network_init(struct network *self, const struct elect_config *config);
 
 /* ---- for drivers ---- */
 
-/* A command for these nodes, or for all links. */
+/* Returns a command for these nodes, or for all links. */
 static inline struct command command_for(enum command_kind kind, struct node_set nodes) {
     return (struct command){ .kind = kind, .nodes = nodes, .from = NODE_NONE, .to = NODE_NONE };
 }
-/* Emits a command and carries it out.  KILL and REVIVE may take a thread's time, so for these the
- * driver goes on with network_kill() or network_start(). */
+/* Emits and applies a command.  `kill` and `revive` may block on a thread, so the driver completes
+ * them with network_kill() or network_start(). */
 void network_command(struct network *self, const struct command *command);
-/* Applies a command, without an event, to the one link that it names or, if `from` is NODE_NONE, to
- * all.  Returns false, and changes nothing, if the command is not about links. */
+/* Applies a link command without emitting an event; to all links if `from` is NODE_NONE.  Returns
+ * false, and changes nothing, for other commands. */
 bool network_set_links(struct network *self, const struct command *command);
-/* Starts or revives a node, unless it is alive.  If its kind cannot start it, it stays dead. */
+/* Starts or revives a node that is down.  The node stays down if it fails to start. */
 void network_start(struct network *self, uint8_t node);
-/* No-op if it is dead.  The driver first drops the frames that are due for it. */
+/* Kills a node; no-op if it is down.  The driver must first drop the frames that are due for it. */
 void network_kill(struct network *self, uint8_t node);
-/* Delivers a frame that is due.  Returns false if it is dropped instead, because the receiver is
- * dead, or the link is cut or has been cut since it was sent. */
+/* Delivers a frame that is due.  Returns false if it is dropped because the receiver is down or the
+ * link has been cut since the send. */
 bool network_receive(struct network *self, const struct frame *frame);
-/* Reports a frame as lost.  `node` is whose event it is. */
+/* Emits an EVENT_DROP for a frame at `node`. */
 void network_drop(struct network *self, const struct frame *frame, uint8_t node,
                   enum drop_reason reason);
 
-/* Runs the node's timers; a call that is too early does no harm.  Requires network_is_running(). */
+/* Runs the node's timers.  An early call is harmless.  Requires network_is_running(). */
 void network_run_timers(struct network *self, uint8_t node);
-/* When to call network_run_timers() next, or TIME_NEVER.  It may be in the past. */
+/* Returns when to next call network_run_timers(), possibly in the past, or TIME_NEVER. */
 int64_t network_next_timer_us(const struct network *self, uint8_t node);
 
-/* When the oldest write in flight reaches the shared resource, or TIME_NEVER. */
+/* Returns when the oldest write in flight reaches the shared resource, or TIME_NEVER. */
 static inline int64_t network_next_write_us(const struct network *self) {
     return self->write_count > 0 ? self->write[0].due_us : TIME_NEVER;
 }
 
-/* Is the node alive and not paused? */
+/* Returns true if the node is alive and not paused. */
 static inline bool network_is_running(const struct network *self, uint8_t node) {
     return self->node[node].alive && !self->node[node].paused;
 }
 
-/* ---- for kinds of node ---- */
+/* ---- for node kinds ---- */
 
-/* Sends one copy, two or none, by the faults of the link.  Returns the id of the first.  A message
- * across a cut link is sent all the same, and dropped when it is due. */
+/* Sends a message, subject to the link's faults, and returns the ID of its first copy.  A message
+ * on a cut link is sent anyway, and dropped when it is due. */
 uint64_t network_send(struct network *self, uint8_t to, const struct message *message,
                       const struct body *body);
-/* Sends another copy of a frame that is on its way, due now and out of order.  Returns its id. */
+/* Sends a duplicate of a frame in flight, due now and unordered.  Returns its ID. */
 uint64_t network_duplicate(struct network *self, const struct frame *frame);
 
-/* Hands an event to the sink, which copies what it needs. */
+/* Passes an event to the sink, which copies what it needs. */
 void network_emit(struct network *self, const struct event *event);
 
-/* Emits an event of this time that has only a kind and a node. */
+/* Emits an event that has only a kind and a node. */
 void network_emit_node(struct network *self, enum event_kind kind, uint8_t node);
-/* Puts a note into the trace. */
+/* Adds a note to the trace. */
 void network_note(struct network *self, enum note_kind kind, const char *text);
 
-/* What the node's clock reads now. */
+/* Returns the current reading of the node's clock. */
 static inline int64_t network_local_us(const struct network *self, uint8_t node) {
     return node_clock_local(&self->node[node].clock, self->now_us);
 }

@@ -1,21 +1,21 @@
-/* A node's clock.  It runs at (1 + ppm/10^6) of the cluster's rate and never falls.  A change
- * of rate keeps the reading to the fraction, so that many changes add no error. */
+/* A node's monotonic clock, which runs at (1 + ppm/10^6) times the cluster's rate.  Rate changes
+ * preserve fractions of a microsecond, so they accumulate no error. */
 #pragma once
 
 #include <stdint.h>
 
 struct node_clock {
-    int64_t cluster_us; /* at this time … */
-    int64_t local_us;   /* … it read this … */
+    int64_t cluster_us; /* reference point, in cluster time */
+    int64_t local_us;   /* the reading at the reference point */
     int32_t ppm;        /* -900,000..900,000 */
-    uint32_t fraction;  /* … and so many millionths of a microsecond */
+    uint32_t fraction;  /* fractional part of that reading, in millionths of a microsecond */
 };
 
-/* From cluster_now_us on the clock runs faster by `ppm`; its reading does not jump. */
+/* Sets the rate error from cluster_now_us on, without a jump in the reading. */
 void node_clock_set_rate(struct node_clock *self, int64_t cluster_now_us, int32_t ppm);
-/* The reading at a cluster time, rounded down.  TIME_PAST and TIME_NEVER map to themselves. */
+/* Converts cluster time to local time, rounding down.  TIME_PAST and TIME_NEVER are unchanged. */
 int64_t node_clock_local(const struct node_clock *self, int64_t cluster_us);
 
-/* The earliest cluster time at which it reads at least local_us.  TIME_PAST and TIME_NEVER map
- * to themselves. */
+/* Returns the earliest cluster time at which the clock reads at least local_us.  TIME_PAST and
+ * TIME_NEVER are unchanged. */
 int64_t node_clock_cluster(const struct node_clock *self, int64_t local_us);

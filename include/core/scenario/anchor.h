@@ -1,10 +1,10 @@
-/* The anchor of a script: the leader from which `next`, `others`, `minority` and `majority` count.
- * It is the `old-leader`.
+/* Tracks the anchor of a scenario: the leader to which the selectors `next`, `others`, `minority`
+ * and `majority` are relative, and which `old-leader` refers to.
  *
- * A fault that is aimed at the leader, or that uses one of these words, moves the anchor to whoever
- * leads then.  Conditions and repairs leave it where it is, so that they speak of the same nodes as
- * the fault above them.  The player and the retelling of commands (scenario/roles.h) both go by
- * this module. */
+ * A fault that targets the leader, or uses one of these selectors, moves the anchor to the current
+ * leader.  Conditions and repairs do not move the anchor, so they refer to the same nodes as the
+ * preceding fault.
+ */
 #pragma once
 
 #include <stdbool.h>
@@ -14,55 +14,57 @@
 #include "core/trace/command.h"
 #include "core/trace/state.h"
 
-struct selector_context; /* of scenario/statement.h */
+struct selector_context; /* defined in scenario/statement.h */
 
-/* The nodes that take less than a full part in elections.  All zero: every node votes and can lead,
- * as in the built-in election, whatever its membership.  The nodes of a store are in both sets: the
- * words for groups are about the others, who count as the voters if only the store votes. */
+/* The nodes that do not fully participate in elections.  All zero means that every node votes and
+ * can lead, which is always so in the built-in election.  The nodes of a store are in both sets:
+ * group selectors refer to the other nodes, which count as the voters if only the store votes. */
 struct participation {
     struct node_set non_voters, non_leaders;
-    struct node_set admitted; /* were in both sets, but have got a vote or can lead since */
+    struct node_set admitted; /* were in both sets, but have since become voters or electable */
 };
 
-/* Returns them as they are now. */
 struct participation participation_current(const struct state *state);
 
-/* It begins all zero.  Each set but `stale`, `partitioned` and `down` has at most one node. */
+/* Zero-initialize before use.  `node` and the three targets hold at most one node each. */
 struct anchor {
     struct node_set node;
-    uint32_t term;               /* in which that led */
-    bool is_deposed;             /* it has been without the lead since */
-    bool has_revived;            /* the last command was a `revive`, or may complete one */
-    struct node_set stale;       /* earlier leaders that claimed to lead beside it, and still do */
-    struct node_set down;        /* the nodes that are down now */
-    struct node_set partitioned; /* the nodes that a partition separates from it while it runs */
+    uint32_t term;         /* the term in which `node` led */
+    bool is_deposed;       /* `node` has lost leadership at some point since */
+    bool has_revived;      /* the last command was a `revive`, or may be part of one */
+    struct node_set stale; /* earlier leaders that still claim leadership */
+    struct node_set down;
+    struct node_set partitioned; /* nodes partitioned from `node`, while it is running */
     struct node_set targeted_leader, targeted_follower,
-        targeted_store_leader; /* in the last fault with that word */
+        /* The nodes that `leader`, `follower` and `store leader` resolved to in the last fault that
+         * used them. */
+        targeted_store_leader;
     struct participation
-        participation; /* when it was set: a node that is removed later stays in its group */
+        /* Snapshot from when the anchor was set, so a node that is removed later stays in its
+         * group. */
+        participation;
 };
 
-/* Returns what `leader` means in a command, or NODE_NONE.  It is state_leader(), except that of two
- * leaders in one term, or without terms, it prefers the one that no fault was aimed at, or else the
- * one that was struck last. */
+/* Resolves `leader` in a command; returns NODE_NONE if there is no leader.  Unlike state_leader(),
+ * among leaders in the same term (or without terms) this prefers a leader that no fault has
+ * targeted, and otherwise the most recent target. */
 uint8_t anchor_leader(const struct anchor *self, const struct state *state, int64_t now_us);
 
-/* Call before a command is resolved.  `command` has the names in it, and `selectors` the rest.
- * `current` says who leads and follows; its `first` is ignored.  Without a leader it stays put. */
+/* Updates the anchor; call before resolving `command`.  `current` gives the current leader and
+ * followers (its `first` is ignored).  The anchor does not move while there is no leader. */
 void anchor_on_command(struct anchor *self, const struct command *command,
                        const struct unresolved *selectors, const struct state *state,
                        const struct selector_context *current);
 
-/* Changes *context, which says who leads and follows now, into that for the command's words.  In a
- * repair such as `revive`, `leader`, `follower` and `store leader` are whom a fault has struck by
- * these words.  So they are in a `wipe`, while that node is down. */
+/* Adjusts *context, which holds the current roles, for resolving the selectors of `command`.  In a
+ * repair such as `revive`, the selectors `leader`, `follower` and `store leader` refer to the
+ * target of the earlier fault.  The same applies to `wipe` while that target is down. */
 void anchor_adjust_context(const struct anchor *self, const struct command *command,
                            const struct unresolved *selectors, struct selector_context *context);
 
-/* Call for a condition.  If its words need an anchor and there is none, whoever leads becomes it.
- */
+/* Sets the anchor to the current leader if it is unset and a condition's `selectors` need it. */
 void anchor_on_condition(struct anchor *self, const struct unresolved *selectors,
                          const struct state *state, int64_t now_us);
 
-/* Call after each event, with the state that includes it. */
+/* Call after each event has been applied to `state`. */
 void anchor_on_event(struct anchor *self, const struct state *state);

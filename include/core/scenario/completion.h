@@ -13,21 +13,20 @@ enum { COMPLETIONS_MAX = 64 };
 struct completions {
     size_t start; /* offset of the word to replace; it ends at the cursor */
     int count;
-    const char *word[COMPLETIONS_MAX];  /* in static storage, or in `hooks` */
-    char hint[STATEMENT_MESSAGE_BYTES]; /* what is expected there; may be "" */
-    bool accepts_value;                 /* a number or a text would fit there, too */
-    PRIVATE_STORAGE(2048);              /* for the words of completion_offer_custom() */
+    const char *word[COMPLETIONS_MAX];  /* static, or stored in the private data */
+    char hint[STATEMENT_MESSAGE_BYTES]; /* describes the expected input; may be "" */
+    bool accepts_value;                 /* a number or free text is also valid here */
+    PRIVATE_STORAGE(2048);              /* for the candidates of completion_offer_custom() */
 };
 
-/* Adds the word if it begins with text[start..cursor).  A full list stays as it is. */
+/* Adds `word` as a candidate if it starts with text[start..cursor) and the list is not full. */
 void completion_offer(struct completions *self, const char *word, const char *text, size_t cursor);
-/* Adds the words for a statement that only the subject of this run knows. */
+/* Adds the candidates for statements that are specific to the run's subject. */
 void completion_offer_custom(struct completions *self, const struct trace_header *header,
                              const char *text, size_t cursor);
 
 enum syntax { SYNTAX_STATEMENT, SYNTAX_CONDITION, SYNTAX_SETTINGS };
 
-/* Finds the completions for text of this syntax, in a run of `nodes` nodes.  It looks only at
- * the text before the offset `cursor`. */
+/* Finds the completions for the first `cursor` bytes of `text`, in a cluster of `nodes` nodes. */
 void completion_find(enum syntax syntax, const char *text, size_t cursor, uint8_t nodes,
                      struct completions *out);

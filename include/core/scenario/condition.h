@@ -1,8 +1,8 @@
-/* Conditions: "leader in A B", "lease < 200ms".
+/* Parses and evaluates conditions such as `leader in A B` or `lease < 200ms`.
  *
- * `expect`, `wait` and the dashboard's breakpoints share them.  A new one needs a row here, and a
- * case in holds() of condition.c.  tests/oracles/refuted/inputs.table then asks for an input on
- * which it fails.  A subject can bring more: see scenario/subject_scenario.h.
+ * Conditions are used by `expect`, `wait` and the dashboard's breakpoints.  To add one, add a row
+ * to CONDITIONS, a case to holds() in condition.c, and a failing input to
+ * tests/oracles/refuted/inputs.table.  Subjects can define more; see scenario/subject_scenario.h.
  */
 #pragma once
 
@@ -21,7 +21,7 @@
 #include "core/trace/state.h"
 #include "core/trace/subject.h"
 
-/* What follows the words of a condition. */
+/* The arguments that follow a condition's keyword. */
 enum condition_arguments {
     ARGUMENTS_NOTHING,
     ARGUMENTS_LEADER,   /* [WHO] [in WHO...] */
@@ -36,16 +36,16 @@ enum condition_arguments {
 };
 
 enum condition_flag {
-    EXPECT_ONLY = 1 << 0,    /* `wait` and breakpoints do not have it */
-    NEEDS_FOR = 1 << 1,      /* it has `for D`, and no `within` */
-    IS_INVARIANT = 1 << 2,   /* it must hold to the end or `for D`, while the lines below go on */
-    CHECKS_HISTORY = 1 << 3, /* it has no `for`, and `within` only limits the wait for the answer */
-    NEEDS_LEADER = 1 << 4,   /* it cannot hold while the cluster is down */
-    WAITS_AFTER_EXIT = 1 << 5,       /* it is waited for even when all nodes have ended */
-    HAS_CUSTOM_EXPLANATION = 1 << 6, /* who leads is no part of why it has failed */
+    EXPECT_ONLY = 1 << 0,    /* not allowed in `wait` or breakpoints */
+    NEEDS_FOR = 1 << 1,      /* requires `for D`, and rejects `within` */
+    IS_INVARIANT = 1 << 2,   /* must hold until the end or `for D`, while the scenario continues */
+    CHECKS_HISTORY = 1 << 3, /* rejects `for`; `within` only limits the wait for the result */
+    NEEDS_LEADER = 1 << 4,   /* cannot hold while the cluster is down */
+    WAITS_AFTER_EXIT = 1 << 5,       /* the wait continues after all nodes have exited */
+    HAS_CUSTOM_EXPLANATION = 1 << 6, /* the failure message does not list the leaders */
 };
 
-/* symbol, words, shape, traits, the syntax of the rest, help */
+/* X(symbol, keyword, arguments, flags, argument syntax, help) */
 #define CONDITIONS(X)                                                                              \
     X(LEADER, "leader", LEADER, NEEDS_LEADER, " [WHO] [in WHO...]",                                \
       "some node (of WHO; among WHO...) leads: holds an unexpired lease, or says so")              \
@@ -75,11 +75,11 @@ enum condition_flag {
       "the run has had none so far")
 
 enum condition_kind {
-    CONDITION_NONE, /* a statement without one */
+    CONDITION_NONE, /* the statement has no condition */
 #define X(symbol, ...) CONDITION_##symbol,
     CONDITIONS(X)
 #undef X
-        CONDITION_CUSTOM, /* one of those that a subject adds; condition.custom_info tells which */
+        CONDITION_CUSTOM, /* defined by a subject; see condition.custom_info */
 };
 
 extern const struct condition_info {
@@ -87,32 +87,31 @@ extern const struct condition_info {
     enum condition_arguments arguments;
     unsigned flags;
 
-    /* Only for a subject's own.  The texts may be NULL. */
+    /* The remaining members apply only to custom conditions.  The strings may be NULL. */
     const struct condition_evaluator *evaluator;
-    int64_t lag_us;                  /* the events that decide it may come so long after its span */
-    const char *unsupported_message; /* what a run of another subject says to it */
-    const char *for_error;           /* why it cannot have `for` */
+    int64_t lag_us; /* how long after the deadline the deciding events may arrive */
+    const char *unsupported_message; /* error message for use with another subject */
+    const char *for_error;           /* error message if `for` is not allowed */
 } condition_info[CONDITION_CUSTOM];
 
-/* Members that the kind does not use are 0. */
+/* A parsed condition.  Members that its kind does not use are 0. */
 struct condition {
     enum condition_kind kind;
-    const struct condition_info *custom_info; /* its row in the subject's table */
-    struct node_set who, among;               /* the names in `WHO` and in `in WHO...` */
-    struct unresolved selectors; /* `leader`, `others` and so on: [0] of `who`, [1] of `among` */
-    int role;                    /* an index into the roles of condition.c */
-    char custom_role[EVENT_WORD_BYTES]; /* or else this word of the nodes' own */
-    char text[SEARCH_TEXT_BYTES];       /* of ARGUMENTS_TEXT */
+    const struct condition_info *custom_info; /* row in the subject's table */
+    struct node_set who, among;               /* nodes named in `WHO` and in `in WHO...` */
+    struct unresolved selectors; /* `leader`, `others`, etc.: [0] for `who`, [1] for `among` */
+    int role;                    /* index into roles[] in condition.c */
+    char custom_role[EVENT_WORD_BYTES]; /* a system-specific role; overrides `role` */
+    char text[SEARCH_TEXT_BYTES];       /* for ARGUMENTS_TEXT */
     uint32_t term;
     enum property property; /* PROPERTY_COUNT: any */
     struct duration limit;
-    bool is_sustained;         /* `for`: it must hold without a break */
-    struct duration duration;  /* of `for`, or else of `within` */
-    bool has_within;           /* it belongs to an `expect`, and does not last */
-    bool has_default_duration; /* there is no `within`, and the run's patience stands for it */
+    bool is_sustained;         /* has `for`: must hold without interruption */
+    struct duration duration;  /* the D of `for D` or `within D` */
+    bool has_within;           /* belongs to an `expect` without `for` */
+    bool has_default_duration; /* `within` was omitted, so the wait timeout applies */
 };
 
-/* Returns the row that describes the condition's kind. */
 static inline const struct condition_info *condition_info_of(const struct condition *self) {
     return self->kind == CONDITION_CUSTOM ? self->custom_info : &condition_info[self->kind];
 }
@@ -121,7 +120,7 @@ static inline bool condition_has(const struct condition *self, enum condition_fl
     return (condition_info_of(self)->flags & flag) != 0;
 }
 
-/* Returns the length of its `for` or `within` in this run, or of the default limit. */
+/* Returns the duration of `for` or `within` in this run, or the default wait timeout. */
 int64_t condition_duration_us(const struct condition *self, const struct state *state);
 
 /* Parses `text` as the condition of a `wait`, for a run of `nodes` nodes.  On failure it returns
@@ -129,10 +128,10 @@ int64_t condition_duration_us(const struct condition *self, const struct state *
 bool condition_parse(const char *text, uint8_t nodes, struct condition *out,
                      struct statement_error *error);
 
-/* Adds the canonical text, with `for D` but without `within`. */
+/* Appends the canonical text, including `for D` but not `within`. */
 void condition_print(const struct condition *self, struct text *out);
 
-/* Returns a bit for each property whose violation the condition asks for. */
+/* Returns a bit mask of the properties that the condition expects to be violated. */
 uint32_t condition_expected_violations(const struct condition *self);
 
 /* Returns the property that a `violation` names, or else PROPERTY_COUNT. */
@@ -140,106 +139,107 @@ static inline enum property condition_property(const struct condition *self) {
     return self->kind == CONDITION_VIOLATION ? self->property : PROPERTY_COUNT;
 }
 
-/* Returns the programs that may exit on their own, because the condition asks for them to be
- * `down`.  Only names and `all` count. */
+/* Returns the nodes that may exit on their own because the condition expects them to be `down`.
+ * Only node names and `all` are considered. */
 struct node_set condition_expected_exits(const struct condition *self);
 
-/* Must the condition hold until the run ends?  That is `never` without `for`. */
+/* Returns true for `never` without `for`, which must hold until the run ends. */
 static inline bool condition_is_endless(const struct condition *self) {
     return condition_has(self, IS_INVARIANT) && self->duration.amount == 0;
 }
 
 /* The state of a wait for a condition. */
 struct condition_watch {
-    struct anchor anchor;      /* what `next`, `others` and so on count from */
-    struct node_set primaries; /* where many lead: those that led when `leader` was set */
-    struct node_set follower;  /* what that word means during a `for`; empty: not known yet */
-    uint8_t leader;            /* who led at since_us */
-    int64_t since_us;   /* it has held since then without a break; TIME_NEVER: it does not hold */
-    int64_t recheck_us; /* when time alone may change that */
-    int64_t started_us; /* when it was first checked; TIME_NEVER: not yet */
+    struct anchor anchor;
+    struct node_set primaries; /* multi-primary systems: the leaders at since_us */
+    struct node_set follower;  /* what `follower` resolves to during a `for`; empty if unknown */
+    uint8_t leader;            /* the leader at since_us */
+    int64_t since_us;          /* when the condition became true; TIME_NEVER while it is false */
+    int64_t recheck_us;        /* when the result may change without an event */
+    int64_t started_us;        /* time of the first evaluation, or TIME_NEVER before that */
     uint64_t rejected_writes,
-        violations[PROPERTY_COUNT]; /* earlier writes and violations do not count */
-    uint64_t total_violations;      /* the same for a `violation` that names no property */
-    int64_t outages_from_us;        /* nor do outages before this */
-    struct outage outage;           /* the longest that has ended */
-    bool has_requested_measurement; /* a measurement of the subject's meter */
-    bool checks_health;             /* `ready` has asked the subject to check the nodes */
+        /* Baseline counts: earlier rejected writes and violations are ignored. */
+        violations[PROPERTY_COUNT];
+    uint64_t total_violations;      /* baseline for a `violation` without a property */
+    int64_t outages_from_us;        /* outages before this time are ignored */
+    struct outage outage;           /* the longest completed outage */
+    bool has_requested_measurement; /* from the subject's meter */
+    bool checks_health;             /* `ready` has requested health checks from the subject */
     char expected_role[NODES_MAX]
-                      [EVENT_WORD_BYTES]; /* by the last `expect role` with an own word */
-    PRIVATE_STORAGE(192);                 /* for the subject's own conditions */
+                      [EVENT_WORD_BYTES]; /* from the last `expect role` with a custom role */
+    PRIVATE_STORAGE(192);                 /* for custom conditions */
 };
 
-/* Starts a watch; only what happens from now on counts. */
+/* Initializes a watch.  Earlier violations, rejected writes and outages are ignored. */
 void condition_watch_init(struct condition_watch *self, const struct state *state);
 
-/* Returns the nodes that have a role such as `exited`, just as an `expect role` has asked. */
+/* Returns the nodes that are in a custom role, such as `exited`, that an `expect role` asked
+ * for. */
 struct node_set condition_in_expected_role(const struct condition_watch *self,
                                            const struct state *state);
 
-/* From now on only outages, or their parts, after from_us count. */
+/* Makes the watch ignore all outage time before `from_us`. */
 void condition_reset_outages(struct condition_watch *self, int64_t from_us);
-/* Returns when the condition came true, its `for` included, or TIME_NEVER.  Call it before and
- * after each event, and at condition_recheck_us(); now_us must never decrease. */
+/* Returns the time at which the condition was satisfied, including its `for`, or TIME_NEVER.  Call
+ * before and after each event, and at condition_recheck_us().  `now_us` must never decrease. */
 int64_t condition_poll(struct condition_watch *self, const struct condition *condition,
                        const struct state *state, int64_t now_us);
 
-/* Returns when the answer of condition_poll() may change without an event, or TIME_NEVER. */
+/* Returns when the result of condition_poll() may change without an event, or TIME_NEVER. */
 int64_t condition_recheck_us(const struct condition_watch *self, const struct state *state,
                              int64_t now_us);
 
-/* An `expect` may have more conditions than a `wait`, and `within`. */
+/* `expect` accepts more conditions than `wait`, and also `within`. */
 enum condition_place { CONDITION_IN_WAIT, CONDITION_IN_EXPECT };
 
 /* Reads a condition.  On failure it returns false, and the error is in the reader. */
 bool condition_read(struct reader *in, enum condition_place place, struct condition *out);
 
-/* Returns why the nodes of this run cannot be asked for the condition (static storage), or NULL
- * if they can. */
+/* Returns a static message if this run does not support the condition, and otherwise NULL. */
 const char *condition_unsupported_reason(const struct condition *self,
                                          const struct trace_header *run);
 
-/* Has this subject the condition, and any role that it asks for?  Only nodes that report their
- * roles have words of their own.  If not, it fills in *error, and the condition must not be
- * watched. */
+/* Returns true if `subject` knows the condition and its role, if any.  Custom roles require nodes
+ * that report their roles.  Otherwise fills in *error; the condition must then not be watched. */
 bool condition_is_known(const struct condition *self, const struct subject *subject,
                         struct statement_error *error);
 
-/* Some conditions can be judged only after a command.  Call this after
- * condition_watch_reset().  If it returns true, that command is in *out and has to be given. */
+/* Returns true if the command in *out must be submitted before the condition can be evaluated.
+ * Call after condition_watch_reset(). */
 bool condition_prepare(struct condition_watch *self, const struct condition *condition,
                        const struct state *state, int64_t now_us, struct command *out);
 
-/* Call after each event: an outage may have ended. */
+/* Updates the anchor and the longest outage.  Call after each event. */
 void condition_on_event(struct condition_watch *self, const struct state *state);
 
-/* Prepares the watch for another condition; what counts from its start goes on counting. */
+/* Prepares the watch for the next condition, keeping the baseline counts. */
 void condition_watch_reset(struct condition_watch *self);
-/* Call when an `expect` of the condition has been decided at now_us.  What has met it, such as a
- * violation or a refused write, does not meet a later one. */
+/* Call when an `expect` has passed or failed, so that the violation or rejected write that
+ * satisfied it cannot also satisfy a later `expect`. */
 void condition_on_decided(struct condition_watch *self, const struct condition *condition,
                           const struct state *state, int64_t now_us);
 
-/* Is it certain that the condition can no longer come true? */
+/* Returns true if the condition can no longer become true. */
 bool condition_is_unsatisfiable(const struct condition_watch *self,
                                 const struct condition *condition, const struct state *state,
                                 int64_t now_us);
-/* The time within which something should have happened, or had to go on.  It is empty if a failure
- * does not hang on time. */
+/* The interval in which a condition should have become, or stayed, true.  Empty if the failure does
+ * not depend on timing. */
 struct condition_interval {
     int64_t from_us, until_us;
     bool needs_leader; /* the condition cannot hold while the cluster is down */
 };
 
-/* Returns the span of a condition that was watched from from_us on, and has failed at now_us. */
+/* Returns the interval for a condition that was watched since `from_us` and failed at `now_us`. */
 struct condition_interval condition_failure_interval(const struct condition *self,
                                                      const struct condition_watch *watch,
                                                      const struct state *state, int64_t from_us,
                                                      int64_t now_us);
-/* Adds " (A leads in term 3; B is paused)", or if it was met any caveat that applies. */
+/* Appends details such as " (A leads in term 3; B is paused)".  If `is_met`, appends only
+ * caveats. */
 void condition_explain(const struct condition *self, const struct condition_watch *watch,
                        bool is_met, const struct state *state, int64_t now_us, struct text *out);
-/* Has it tested nothing, like a `no leader` whose words stand for no node that can lead?  It is
- * then not met. */
+/* Returns true if the condition tests nothing, such as `no leader` among nodes that cannot lead.  A
+ * vacuous condition is not met. */
 bool condition_is_vacuous(const struct condition *self, const struct condition_watch *watch,
                           const struct state *state, int64_t now_us);

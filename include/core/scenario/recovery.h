@@ -1,4 +1,4 @@
-/* The condition `ready`: are nodes really back? */
+/* Evaluates the `ready` condition: whether nodes have fully rejoined the cluster. */
 #pragma once
 
 #include <stdbool.h>
@@ -8,13 +8,13 @@
 #include "core/base/text.h"
 #include "core/trace/state.h"
 
-/* Returns why a node is not ready, in words that can follow "A is", or NULL if it is ready.  They
- * may be part of *state. */
+/* Returns why `node` is not ready, as a phrase that follows "A is", or NULL if it is ready.  The
+ * result may point into *state. */
 const char *recovery_unready_reason(const struct state *state, uint8_t node, int64_t now_us);
-/* Is each of these nodes ready?  *recheck_us is lowered to when time alone may change the answer.
- */
+/* Returns true if all `nodes` are ready.  Lowers *recheck_us to the time at which the result may
+ * change without an event. */
 bool recovery_is_ready(const struct state *state, struct node_set nodes, int64_t now_us,
                        int64_t *recheck_us);
-/* Adds "; ..." for each of these nodes that is not ready. */
+/* Appends "; A is ..." for each of `nodes` that is not ready. */
 void recovery_add_unready(const struct state *state, struct node_set nodes, int64_t now_us,
                           struct text *out);

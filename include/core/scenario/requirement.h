@@ -1,7 +1,7 @@
-/* What a scenario can require of a real system or a service, with the line `requires WORD...`. */
+/* The capabilities that a scenario can require of a subject with `requires WORD...`. */
 #pragma once
 
-/* symbol, word */
+/* X(symbol, keyword) */
 #define REQUIREMENTS(X)                                                                            \
     X(NODE_PROTOCOL, "node-protocol")                                                              \
     X(ONE_LEADER, "one-leader")                                                                    \

@@ -1,8 +1,9 @@
-/* Retells a command by the roles of its nodes: `kill A` becomes `kill leader`.
+/* Rewrites commands in terms of roles: `kill A` becomes `kill leader`.
  *
- * Only the simulator elects the same leaders in every run.  Elsewhere a script with names would
- * strike other roles when it is played again, and so be another experiment.  Saved scenarios and
- * the commands in reports are both written through this module. */
+ * Only the simulator elects the same leaders in every run.  Elsewhere, a scenario with node names
+ * would hit different roles when it is run again.  Saved scenarios and the commands in reports are
+ * written through this module.
+ */
 #pragma once
 
 #include <stdbool.h>
@@ -16,31 +17,31 @@
 #include "core/trace/header.h"
 #include "core/trace/state.h"
 
-/* What the nodes of one command were when it was given.  All zero: they keep their names. */
+/* The roles of a command's nodes at the time it was issued.  All zero: the names are kept. */
 struct roles {
-    uint16_t
-        selectors[NODES_MAX]; /* bits of enum selector, for each list of nodes in turn; 0: names */
-    uint8_t implicit_group;   /* a partition's group that can go unnamed, counted from 1; 0: none */
-    bool is_approximate;      /* some name is left, and may have another role in another run */
-    struct node_set leader;   /* the node that led, if one did */
+    uint16_t selectors[NODES_MAX]; /* bits of enum selector, per node list; 0 keeps the names */
+    uint8_t implicit_group;        /* 1-based partition group that can be omitted; 0 if none */
+    bool is_approximate;           /* names remain, and may have other roles in another run */
+    struct node_set leader;        /* the leader at that time, if any */
 };
 
-/* Follows a run.  It begins all zero. */
+/* Tracks roles during a run.  Zero-initialize before use. */
 struct role_tracker {
     struct node_set leader, followers; /* after the last event */
-    struct anchor anchor;              /* as it will be when the script is played */
+    struct anchor anchor;              /* as it will be when the rewritten scenario runs */
 };
 
-/* Takes the next event, with the state that includes it.  Returns the roles if it is a command. */
+/* Handles an event; `after` is the state with the event applied.  For a command event, returns the
+ * roles of the command's nodes. */
 struct roles role_tracker_on_event(struct role_tracker *self, const struct event *event,
                                    const struct state *after);
 
-/* Adds the statement that gives the command again in a run with this header. */
+/* Appends a statement that repeats `command` in a run with this header. */
 void roles_print(const struct roles *self, const struct command *command,
                  const struct trace_header *header, struct text *out);
 
 struct roles_warning {
     char line[80];
 };
-/* Returns a line of comment, with its newline, to stand above that statement, or "". */
+/* Returns a comment line, with newline, warning that the statement is approximate, or "". */
 struct roles_warning roles_warning(const struct roles *self, const struct trace_header *header);

@@ -1,10 +1,10 @@
-/* A scenario file.
+/* Parses and validates scenario files.
  *
  *     nodes 5                          settings come first
  *     0s     expect leader within 2s   TIME STATEMENT
  *     +200ms kill leader               +: after the previous line is done
- *     expect agreement                 no time: at once after the previous line
- *     for each X                       the lines up to `done` are played for A, then B, and so on
+ *     expect agreement                 no time: right after the previous line
+ *     for each X                       the lines up to `done` run for A, then B, and so on
  */
 #pragma once
 
@@ -38,90 +38,92 @@ enum {
     "on the command line: ringleader ... -- PROGRAM"
 
 struct scenario_line {
-    struct duration time; /* since the scenario began, or since the previous line was done */
+    struct duration time; /* since the start or, if relative, since the previous line finished */
     bool is_relative;
-    bool is_built_in_only; /* programs skip it */
-    uint8_t extra_index;   /* the number of the `demands` that it tests, from 1; 0: none */
-    uint8_t iteration;     /* in `for each X`: the node that X is, from 1; else 0 */
-    uint32_t line, column; /* of the statement, from 1 */
+    bool is_built_in_only; /* marked `built-in`: other subjects skip the line */
+    uint8_t extra_index;   /* 1-based index of the `demands` that it tests; 0 if none */
+    uint8_t iteration;     /* in `for each X`: the 1-based node that X is; otherwise 0 */
+    uint32_t line, column; /* 1-based position of the statement */
     struct statement statement;
 };
 
-/* Has a run of so many nodes this line?  `for each X` is written out for all of A to J, because the
- * number of nodes may be overridden. */
+/* Returns true if the line applies to a cluster of `nodes` nodes.  `for each X` is unrolled for all
+ * of A to J, because the number of nodes can be overridden. */
 static inline bool scenario_line_exists(const struct scenario_line *line, uint8_t nodes) {
     return line->iteration <= nodes;
 }
 
-/* The reason of a verdict if all that failed are expectations below a `demands`. */
+/* The verdict's reason if the only failures are expectations below a `demands` line. */
 #define EXTRA_REQUIREMENT_TEXT "an extra demand"
 #define ONLY_EXTRAS_FAILED                                                                         \
     "no violation, but " EXTRA_REQUIREMENT_TEXT " of this scenario was not met"
 
-/* What the `expect` lines directly below `demands` ask beyond what every correct election gives. */
+/* A `demands` line.  It describes what the `expect` lines directly below it require beyond a
+ * correct election. */
 struct extra_requirement {
-    int first_index;          /* how many timed lines come before it */
-    uint32_t line, last_line; /* its text may go on over several lines */
+    int first_index;          /* index of the first timed line below it */
+    uint32_t line, last_line; /* the text may span several lines */
     char text[EXTRA_REQUIREMENT_BYTES];
 };
 
-/* It is large: keep it off the stack.  `program` and `comparison` are stored as written; the caller
- * must check that they name only programs of the gallery. */
+/* A parsed scenario; too large for the stack.  `program` and `comparison` are stored as written,
+ * and the caller must check that they name only example programs. */
 struct scenario {
     struct settings header;
-    bool is_built_in;    /* set by whoever loads it: the user has not chosen its limits */
-    uint64_t text_hash;  /* of its source text; also set by whoever loads it */
-    uint32_t needs_line; /* 0: there is no `needs` */
-    char needs[NEEDS_BYTES], intended_for[NEEDS_BYTES]; /* the texts of these lines, or "" */
-    uint32_t program_column;                            /* of the name after `program` */
-    uint32_t comparison_line, comparison_column; /* of the text after `comparison`; 0: none */
+    bool is_built_in;    /* set by the loader: the user did not choose the limits */
+    uint64_t text_hash;  /* of the source text; set by the loader */
+    uint32_t needs_line; /* 0 if there is no `needs` line */
+    /* The text of `needs` and `intended_for`, or "". */
+    char needs[NEEDS_BYTES], intended_for[NEEDS_BYTES];
+    uint32_t program_column;                     /* of the name after `program` */
+    uint32_t comparison_line, comparison_column; /* of the text after `comparison`; 0 if none */
     char comparison[COMPARISON_BYTES];
-    uint32_t requires_line[REQUIREMENT_COUNT]; /* where each is required; 0: it is not */
+    uint32_t requires_line[REQUIREMENT_COUNT]; /* line number per requirement; 0 if not required */
     int extra_count;
     struct extra_requirement extras[EXTRA_REQUIREMENTS_MAX];
     int count;
     struct scenario_line line[SCENARIO_LINES_MAX];
 };
 
-/* Parses a file.  Stores up to `max` (at least 1) errors, and returns how many.  `name` is used if
- * the file gives none.  All of A to J are accepted, because the number of nodes may be overridden.
- * After an error it goes on with the next line. */
+/* Parses a scenario file, continuing with the next line after an error.  Stores up to `max` (at
+ * least 1) errors, and returns their number.  `name` is the default name.  All of A to J are
+ * accepted, because the number of nodes can be overridden. */
 int scenario_parse(const char *bytes, size_t length, const char *name, struct scenario *out,
                    struct statement_error *errors, int max);
 
-/* Checks the lines against the subject, its setup, the nodes and their kinds in a run, and reads
- * nothing else of its header.  Stores up to `max` errors, and returns how many. */
+/* Validates the scenario against a run's subject, setup, nodes and node kinds; no other part of
+ * `header` is read.  Stores up to `max` errors, and returns their number. */
 int scenario_validate(const struct scenario *self, const struct trace_header *header,
                       struct statement_error *errors, int max);
 
-/* Adds the statement of a line in the first turn of a `for each X` of `count` lines, with its X. */
+/* Appends the statement of `line` with the loop variable X restored.  `line` is in the first
+ * iteration of a `for each X` whose body has `count` lines. */
 void scenario_add_loop_statement(const struct scenario_line *line, int count, struct text *out);
 
-/* Returns a bit for each property whose violation some line asks of this subject. */
+/* Returns a bit mask of the properties that the scenario expects `subject` to violate. */
 uint32_t scenario_expected_violations(const struct scenario *self, const struct subject *subject);
 
-/* Is its last line an `end` that this subject does not skip? */
+/* Returns true if the last line is an `end` that `subject` does not skip. */
 bool scenario_has_end(const struct scenario *self, const struct subject *subject);
 
-/* Returns how many of lines[0..count) are expectations that a run of this subject and of so many
- * nodes does not skip. */
+/* Counts the `expect` lines in lines[0..count) that apply to this subject and number of nodes. */
 int scenario_count_expectations(const struct scenario_line *lines, int count,
                                 const struct subject *subject, uint8_t nodes);
 
-/* Returns the programs that may exit on their own: some line asks for them to be `down`, and
- * none kills them or shuts them down. */
+/* Returns the nodes that may exit on their own: a line expects them to be `down`, and no line kills
+ * them or shuts them down. */
 struct node_set scenario_expected_exits(const struct scenario *self);
 
-/* Returns the length of the page of consecutive `say` lines that begins at lines[from]; 1 for any
- * other statement.  The lines of a page are adjacent in the file, and have no delay. */
+/* Returns the number of lines in the page that starts at lines[from], or 1 if that is not a `say`.
+ * A page consists of adjacent `say` lines without a delay. */
 int scenario_page_lines(const struct scenario_line *lines, int count, int from);
 
-/* Returns how many `choice` lines there are in a row from lines[from] on. */
+/* Returns the number of consecutive `choice` lines starting at lines[from]. */
 int scenario_choices(const struct scenario_line *lines, int count, int from);
 
-/* Returns the index of the next `expect` with the condition of lines[riddle], which ends its
- * solution; -1 if there is none. */
+/* Returns the index of the `expect` that ends the solution of the `riddle` at lines[riddle]: the
+ * next one with the same condition.  Returns -1 if there is none. */
 int scenario_solution(const struct scenario_line *lines, int count, int riddle);
 
-/* Replaces each multiple of a timer, such as 20P, by the time that it is with these timers. */
+/* Converts all timer multiples, such as 20P, to absolute durations. */
 void scenario_use_real_times(struct scenario *self, const struct timers *timers);

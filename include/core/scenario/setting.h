@@ -1,4 +1,4 @@
-/* Settings: everything that is chosen before a run begins.
+/* Parses and prints settings: the configuration of a run.
  *
  * A scenario's header, the command line and `run --with` use the same names.
  */
@@ -17,7 +17,7 @@
 #include "core/trace/header.h"
 #include "core/trace/subject.h"
 
-/* symbol, member of struct settings, type, word, option letter or 0, argument, help */
+/* X(symbol, member of struct settings, type, name, short option or 0, argument, help) */
 #define SETTINGS(X)                                                                                \
     X(NODES, AT(nodes), OTHER, "nodes", 'n', "N", "2 to 10 nodes")                                 \
     X(QUORUM, AT(quorum), CHOICE, "quorum", 0, "POLICY", "active, majority or none")               \
@@ -63,13 +63,13 @@ enum setting {
 #define X(symbol, ...) SETTING_##symbol,
     SETTINGS(X)
 #undef X
-        SETTING_CUSTOM, /* the first of those that subjects add: see scenario/subject_settings.h */
-    SETTINGS_MAX = 64   /* a uint64_t has a bit for each */
+        SETTING_CUSTOM, /* first subject-defined setting; see scenario/subject_settings.h */
+    SETTINGS_MAX = 64   /* so that a set fits in a uint64_t */
 };
 
 #define SETTING_BIT(symbol) (UINT64_C(1) << SETTING_##symbol)
 
-/* Those that only the built-in election has, that only programs have, and that subjects add. */
+/* Settings that only the built-in election has, that only programs have, and that subjects add. */
 #define SETTINGS_BUILT_IN_ONLY                                                                     \
     (SETTING_BIT(QUORUM) | SETTING_BIT(HEARTBEAT) | SETTING_BIT(LEASE) |                           \
      SETTING_BIT(VOTE_TIMEOUT) | SETTING_BIT(PRE_VOTE_INTERVAL) | SETTING_BIT(HOP_TIMEOUT) |       \
@@ -77,13 +77,13 @@ enum setting {
 #define SETTINGS_PROGRAMS_ONLY (SETTING_BIT(NAMES) | SETTING_BIT(LEADER_SENDS))
 #define SETTINGS_CUSTOM_MASK (~(SETTING_BIT(CUSTOM) - 1))
 
-/* The common settings that are rare, and have no option of their own. */
+/* Rarely used common settings, which are available only through --set. */
 #define SETTINGS_WITHOUT_OPTION                                                                    \
     ((SETTINGS_BUILT_IN_ONLY & ~(SETTING_BIT(QUORUM) | SETTING_BIT(BREAK) | SETTING_BIT(LEASE))) | \
      SETTING_BIT(HOP) | SETTING_BIT(RING) | SETTING_BIT(LEADER_SENDS) | SETTING_BIT(VOTERS))
 
-/* Those that the built-in election has no use for: its nodes have letters and all vote, its leases
- * may never overlap, and its stability is always checked. */
+/* Settings that do not apply to the built-in election: its nodes are named by letters and all vote,
+ * its leases must never overlap, and its stability is always checked. */
 #define SETTINGS_EXTERNAL_ONLY                                                                     \
     (SETTINGS_PROGRAMS_ONLY | SETTING_BIT(OVERLAP) | SETTING_BIT(VOTERS) | SETTING_BIT(STABLE))
 
@@ -92,18 +92,18 @@ enum setting {
     (SETTING_BIT(BREAK) | SETTING_BIT(OVERLAP) | SETTING_BIT(VOTERS) | SETTING_BIT(STABLE))
 
 struct ring_order {
-    uint8_t count; /* 0: not given, so A B C ... */
+    uint8_t count; /* 0 means the default order, A B C ... */
     uint8_t node[NODES_MAX];
-    uint16_t column[NODES_MAX]; /* where each node is named */
+    uint16_t column[NODES_MAX]; /* where each node is named, indexed by node */
 };
 
 struct settings {
     uint64_t specified;          /* a bit per enum setting; the others have their defaults */
-    uint32_t line[SETTINGS_MAX]; /* where a scenario gave it; 0: none did */
+    uint32_t line[SETTINGS_MAX]; /* line number in the scenario, or 0 */
     uint8_t nodes;
     enum quorum_policy quorum;
     uint64_t seed;
-    struct timers timers; /* 0: derived from the others */
+    struct timers timers; /* 0 means derived from the other timers */
     struct rule_set broken_rules;
     bool break_none; /* `break none`: rules broken by earlier settings are restored */
     enum engine_kind engine;
@@ -112,22 +112,22 @@ struct settings {
     bool unsafe;
     struct programs programs;
     uint16_t voter_column[NODES_MAX]; /* where a scenario names each of programs.voters */
-    int64_t max_downtime_us;          /* 0: no limit */
+    int64_t max_downtime_us;          /* 0 means no limit */
 };
 
 enum setting_type {
     VALUE_FLAG,     /* bool; the setting has no argument */
-    VALUE_TIMER,    /* int64_t microseconds, more than 0 */
-    VALUE_LIMIT,    /* likewise, but 0 may be given, and is kept as LIMIT_ZERO_US */
+    VALUE_TIMER,    /* int64_t microseconds, positive */
+    VALUE_LIMIT,    /* like VALUE_TIMER, but 0 is allowed and stored as LIMIT_ZERO_US */
     VALUE_WORD,     /* char[] */
-    VALUE_CHOICE,   /* char[], one of the row's words */
-    VALUE_COMMAND,  /* char[], for a shell; never read from a file */
-    VALUE_COMMANDS, /* char[][PROGRAM_BYTES], likewise, one for each time that it is given */
-    VALUE_PATTERN,  /* char[], a regular expression that joins all those given; never read from a
-                       file */
-    VALUE_PATHS,    /* char[], a line for each time that it is given; never read from a file */
-    VALUE_OTHER,    /* what the row's functions read and print */
-    VALUE_LIST,     /* likewise; in an option, `+` and `,` stand for blanks */
+    VALUE_CHOICE,   /* char[], one of the row's choices */
+    VALUE_COMMAND,  /* char[], a shell command; never read from a file */
+    VALUE_COMMANDS, /* char[][PROGRAM_BYTES], repeatable shell commands; never read from a file */
+    /* char[], repeatable regular expressions joined into one; never read from a file. */
+    VALUE_PATTERN,
+    VALUE_PATHS, /* char[], repeatable paths, one per line; never read from a file */
+    VALUE_OTHER, /* handled by the row's read() and print() */
+    VALUE_LIST,  /* like VALUE_OTHER; in an option, `+` and `,` separate the items */
 };
 
 struct setting_info {
@@ -135,93 +135,96 @@ struct setting_info {
     enum setting_type type;
     size_t offset, bytes; /* of its value: SETTING_MEMBER() or SETTING_PRIVATE_MEMBER() */
 
-    /* The rest is optional, unless the type needs it. */
-    bool is_option;             /* it is given as --WORD, and not through --set */
+    /* The remaining members are optional, unless the type needs them. */
+    bool is_option;             /* specified as --NAME rather than through --set */
     char letter;                /* of the short option */
-    const char *heading;        /* under which `list settings` has it */
-    const char *const *choices; /* ends with NULL */
+    const char *heading;        /* section in `list settings` */
+    const char *const *choices; /* NULL-terminated */
     bool (*read)(struct reader *in, struct settings *out);
-    void (*print)(const struct settings *settings, struct text *out); /* a blank before each word */
-    const char *expected; /* what a VALUE_COMMAND names, if that is no program */
-    /* The error for a file that has it where it may not: always if the type says so, and else with
-     * a subject that does not take it.  Without one, the message is a general one. */
+    /* Prints a blank before each word. */
+    void (*print)(const struct settings *settings, struct text *out);
+    const char *expected; /* what a VALUE_COMMAND names, if not a program */
+    /* Error message for a file that must not contain the setting, either because of its type or
+     * because the subject does not support it.  NULL selects a generic message. */
     const char *unsupported_message;
-    const char *property; /* the name of a property that only this setting can require */
+    const char *property; /* name of a property that only this setting enables */
 };
 
 #define SETTING_MEMBER(member)                                                                     \
     .offset = offsetof(struct settings, member), .bytes = sizeof((struct settings *)0)->member
-/* A member of the `type` that a subject keeps in programs.private_data. */
+/* Locates a member of `type`, the subject's private data in struct programs. */
 #define SETTING_PRIVATE_MEMBER(type, member)                                                       \
     .offset = offsetof(struct settings, programs.private_data) + offsetof(type, member),           \
     .bytes = sizeof((type *)0)->member
 
-/* Returns the number of settings, those of all subjects included. */
+/* Returns the number of settings, including those of all subjects. */
 unsigned settings_count(void);
-/* Returns the row of a setting, which must be below that number. */
+/* Returns the description of `setting`, which must be below settings_count(). */
 const struct setting_info *setting_row(enum setting setting);
 /* Returns the SETTING_BIT()s of all settings that apply to this subject. */
 uint64_t settings_supported_by(const struct subject *subject);
-/* Returns the SETTING_BIT()s of those that no file may give, but for the program. */
+/* Returns the SETTING_BIT()s of the subject-defined settings that files must not contain. */
 uint64_t settings_command_line_only(void);
 
-/* Does each value count if the setting is given several times? */
+/* Returns true if repeated values accumulate. */
 bool setting_is_repeatable(enum setting setting);
 
-/* Was this setting chosen, rather than left at its default? */
+/* Returns true if the setting was specified explicitly. */
 static inline bool settings_have(const struct settings *self, enum setting setting) {
     return (self->specified >> setting & 1u) != 0;
 }
 
-/* Does anything follow `--`?  It may be the name of a subject. */
+/* Returns true if a program or a subject's name was specified after `--`. */
 static inline bool settings_have_command(const struct settings *self) {
     return self->programs.command[0] != '\0';
 }
 
 /* Returns the setting's name in files and options, such as "hop-timeout". */
 const char *setting_name(enum setting setting);
-/* Returns what stands before that name on the command line: "--" or "--set ". */
+/* Returns the prefix of the setting's name on the command line: "--" or "--set ". */
 const char *setting_prefix(enum setting setting);
 enum { SETTING_CHOICES_MAX = RULE_COUNT + 1 };
-/* Lists the values of a setting that is a choice of words.  Returns how many; 0 for the others.
- * They are in the order of their enum. */
+/* Stores the allowed values of an enumerated setting, in enum order, and returns their number.
+ * Returns 0 for other settings. */
 int setting_choices(enum setting setting, const char *choices[SETTING_CHOICES_MAX]);
 
-/* Sets the defaults; no setting counts as given. */
+/* Sets the defaults, with no setting marked as specified. */
 void settings_init(struct settings *self);
 
 /* Fills *out with all settings of a run, so that the defaults of a later version do not matter. */
 void settings_from_header(const struct trace_header *header, struct settings *out);
-/* Sets one from an option's value, in which `+` may stand for a blank.  Repeatable ones add up. The
- * PROGRAM `none` is the built-in election.  Only the user may choose a shell command: a scenario
- * file may come from anywhere. */
+/* Sets a setting from an option's value, in which `+` may replace a blank.  Repeatable settings
+ * accumulate.  The program `none` is the built-in election.  Shell commands are accepted here but
+ * never from scenario files, which are untrusted. */
 bool settings_set(struct settings *self, enum setting setting, const char *value,
                   struct statement_error *error);
 /* Starts from the defaults and reads `quorum=none,break=hop-skip+give-way` or `quorum none, lease
  * 2s`. `program=` takes the rest of the line, commas included. */
 bool settings_parse(struct settings *self, const char *line, struct statement_error *error);
-/* Overrides with all that `overrides` gives.  Broken rules add up, unless it has `break none`. */
+/* Applies all settings specified in `overrides`.  Broken rules accumulate, unless `overrides` has
+ * `break none`. */
 void settings_override(struct settings *self, const struct settings *overrides);
 
-/* Takes back a setting whose default is zero. */
+/* Clears a setting whose default is zero. */
 void settings_unset(struct settings *self, enum setting setting);
 
-/* Checks that `ring` names exactly the nodes that there are.  If not, it returns false and fills
- * in *error. */
+/* Checks that `ring` names exactly the cluster's nodes.  Otherwise returns false and fills in
+ * *error. */
 bool settings_check(const struct settings *self, struct statement_error *error);
 
-/* The same for `voters`, which must be among the nodes. */
+/* Checks that `voters` names only existing nodes.  Otherwise returns false and fills in *error. */
 bool settings_check_voters(const struct settings *self, struct statement_error *error);
 
-/* Adds one setting, such as `nodes 5`, without a newline. */
+/* Appends one setting, such as `nodes 5`, without a newline. */
 void setting_print(const struct settings *self, enum setting setting, struct text *out);
 
-/* Adds a line for each setting that is given, except shell commands. */
+/* Appends a line for each specified setting, except shell commands. */
 void settings_print(const struct settings *self, struct text *out);
 
-/* Adds the options that repeat a run, but for its program: " --quorum majority --set hop=2ms". */
+/* Appends the options that repeat a run, without its program: " --quorum majority --set
+ * hop=2ms". */
 void settings_print_options(const struct settings *self, struct text *out);
 
-/* Reads one setting from the rest of a line, whose number in its file is `line`.  On failure it
- * returns false, and the error is in the reader.  Only `break` may be given more than once. */
+/* Reads one setting from the rest of line number `line`.  On failure returns false, with the error
+ * in the reader.  Only `break` may be repeated. */
 bool settings_read(struct settings *self, struct reader *in, uint32_t line);

@@ -1,5 +1,5 @@
-/* Statements: a command, an expectation, or a step of a lesson.  Functions that take a `struct
- * statement_error` return false after they have filled it in. */
+/* Parses and resolves statements: commands, expectations and lesson steps.  Functions that take a
+ * `struct statement_error` fill it in when they return false. */
 #pragma once
 
 #include <stdbool.h>
@@ -20,7 +20,7 @@
 enum statement_kind {
     STATEMENT_COMMAND,
     STATEMENT_EXPECT,
-    /* the others are for a lesson's reader, and need no time in front of them */
+    /* The remaining kinds are for lessons, and need no leading time. */
     STATEMENT_SAY,
     STATEMENT_ASK,
     STATEMENT_WAIT,
@@ -34,20 +34,20 @@ enum statement_kind {
     STATEMENT_KIND_COUNT
 };
 
-/* Members that the kind does not use are 0. */
+/* A parsed statement.  Members that its kind does not use are 0. */
 struct statement {
     enum statement_kind kind;
     struct command command;          /* COMMAND, ASK */
-    struct unresolved selectors;     /* the parts of the command that are resolved when it runs */
+    struct unresolved selectors;     /* the parts of the command that are resolved at run time */
     struct condition condition;      /* EXPECT, WAIT, RIDDLE */
-    char text[NOTE_BYTES];           /* SAY, CHOICE: what is shown; KEY: the name of the key */
-    int correct_choice;              /* ANSWER: counted from 1 */
+    char text[NOTE_BYTES];           /* SAY, CHOICE: the text to show; KEY: the key's name */
+    int correct_choice;              /* ANSWER: 1-based */
     int slow_factor;                 /* SLOW */
-    uint16_t name_column[NODES_MAX]; /* where each node is first named, from 1; 0: nowhere */
+    uint16_t name_column[NODES_MAX]; /* 1-based column of each node's first mention, or 0 */
 };
 
-/* Parses one statement, without its time, for a run of `nodes` nodes.  `text` need not end with
- * a NUL. */
+/* Parses one statement, without its time, for a cluster of `nodes` nodes.  `text` need not be
+ * NUL-terminated. */
 bool statement_parse(const char *text, size_t length, uint8_t nodes, struct statement *out,
                      struct statement_error *error);
 
@@ -55,72 +55,71 @@ bool statement_parse(const char *text, size_t length, uint8_t nodes, struct stat
  * false, and the error is in the reader. */
 bool statement_read(struct reader *in, struct statement *out);
 
-/* Checks that a run of `nodes` nodes has all that the statement names, and that none of its words
- * stands for nobody.  Of several unknown names, the error points at the leftmost. */
+/* Checks that all named nodes exist in a cluster of `nodes` nodes, and that no selector is empty.
+ * The error points at the leftmost unknown name. */
 bool statement_check(const struct statement *self, uint8_t nodes, struct statement_error *error);
 
-/* Checks that the statement applies to the subject and the setup of this run.  In *error, column
- * 1 stands for the whole statement. */
+/* Checks that the run's subject and setup support the statement.  In *error, column 1 refers to the
+ * whole statement. */
 bool statement_validate(const struct statement *self, const struct trace_header *header,
                         struct statement_error *error);
 
-/* Adds the canonical text, which parses to the same statement. */
+/* Appends the canonical text, which parses to the same statement. */
 void statement_print(const struct statement *self, struct text *out);
-/* Syntax and help of each statement that is no command; then NULLs. */
+/* {syntax, help} for each statement other than commands; NULL-terminated. */
 extern const char *const statement_help[][2];
-/* The same for the words for nodes and times, and for what stands around statements in a file. */
+/* {syntax, help} for selectors, durations, loops and header lines; NULL-terminated. */
 extern const char *const statement_context_help[][2];
 
-/* What is needed to resolve the words for nodes.  Either node may be NODE_NONE. */
+/* The context for resolving selectors.  `leader` and `anchor` may be NODE_NONE. */
 struct selector_context {
     const struct elect_config *elect;
     uint8_t leader; /* for `leader` */
     uint8_t anchor; /* for `next`, `others`, `minority`, `majority`: see scenario/anchor.h */
     struct node_set followers; /* `follower` is one of these; see selector_follower_candidates() */
-    struct participation participation; /* who voted and could lead when `anchor` was chosen */
+    struct participation participation; /* as of when the anchor was chosen */
     struct node_set stores;             /* for `store` */
     struct node_set store_leader;       /* for `store leader`: one node, or none */
     struct kinds kinds;                 /* for `witness` and the like */
 };
 
-/* Returns the context of this moment, in which `leader` is `anchor`, too. */
+/* Returns the context for the current state, with `leader` as the anchor. */
 struct selector_context selector_context_current(const struct state *state, uint8_t leader);
 
-/* Returns why these words for a store stand for no node now, or NULL. */
+/* Returns why a store selector in `selectors` currently matches no node, or NULL. */
 const char *selectors_missing_store_reason(const struct unresolved *selectors,
                                            const struct state *state);
 
-/* Returns the nodes other than `leader`, a store's and those of other kinds that run, are not
- * paused, and have a working link to it; of these only those that can lead, if there are any.
- * Without a leader there are none. */
+/* Returns the candidates for `follower`: the awake ordinary members with a working link to
+ * `leader`, preferring those that can lead.  Returns the empty set if there is no leader. */
 struct node_set selector_follower_candidates(const struct state *state, uint8_t leader);
 
-/* Returns the nodes that `selectors`, a bit for each enum selector, stand for.  `minority` and
- * `majority` divide the voters, or the other nodes where only a store votes.  Only `all`, `leader`
- * and the words for a store have one of its nodes, or a node that neither votes nor can lead.  A
- * node of another kind is only in `all` and in the word for its kind. */
+/* Resolves `selectors`, a bit mask of enum selector.  `minority` and `majority` divide the voters,
+ * or the other nodes if only a store votes.  Store nodes, and nodes that neither vote nor can lead,
+ * match only `all`, `leader` and the store selectors.  Witnesses, monitors and the like match only
+ * `all` and the selector for their kind. */
 struct node_set selectors_resolve(const struct selector_context *self, uint16_t selectors);
-/* Is `minority` among the words, although there are too few voters for one? */
+/* Returns true if `selectors` includes `minority`, but there are too few voters for one. */
 bool selectors_have_empty_minority(const struct selector_context *self,
                                    const struct unresolved *selectors);
 
 enum { STATEMENT_COMMANDS_MAX = NODES_MAX * (NODES_MAX - 1) };
 
-/* Resolves a COMMAND or an ASK into one command, or one for each link.  Returns how many.  That
- * is 0 if it needs a leader and there is none, if it names no link, or if a group would be
+/* Resolves a STATEMENT_COMMAND or STATEMENT_ASK into one command, or one per link, and returns
+ * their number.  Returns 0 if a required leader is missing, no link matches, or a group would be
  * empty. */
 int statement_commands(const struct statement *self, const struct selector_context *context,
                        struct command out[STATEMENT_COMMANDS_MAX]);
 
-/* The format of an error; its arguments are the unknown name and the name of the last node. */
+/* Error format; its arguments are the unknown name and the name of the last node. */
 #define NO_SUCH_NODE "there is no node `%s`: the nodes are A to %s"
 
 /* Fills in *error and returns false. */
 bool statement_fail(struct statement_error *error, uint32_t column, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
-/* Returns true if `message` is NULL, and otherwise fails with it for the whole statement. */
+/* Returns true if `message` is NULL.  Otherwise fails with `message` for the whole statement. */
 bool statement_fail_if(struct statement_error *error, const char *message);
 
-/* Does a statement begin here, rather than a setting?  An unknown word is taken for a misspelt
- * statement if it follows one, or has nodes after it.  Nothing is consumed. */
+/* Returns true if a statement, rather than a setting, starts here.  An unknown word counts as a
+ * misspelt statement if it follows a statement or is followed by nodes.  Consumes nothing. */
 bool statement_begins(const struct reader *in, bool follows_statement);

@@ -1,7 +1,9 @@
-/* What scenarios can ask of a subject.
+/* The scenario part of a subject: the features, conditions and faults that it supports.
  *
- * A scenario is parsed before its subject is known, so the parser takes the commands and conditions
- * of all subjects.  statement_validate() then refuses those that the subject of the run lacks. */
+ * A scenario is parsed before its subject is known, so the parser accepts the commands and
+ * conditions of all subjects.  statement_validate() then rejects those that the run's subject does
+ * not support.
+ */
 #pragma once
 
 #include <stdbool.h>
@@ -21,7 +23,7 @@
 #include "core/trace/state.h"
 #include "core/trace/subject.h"
 
-/* The parts of the common language that a subject has only if it says so. */
+/* Optional parts of the common scenario language. */
 enum feature {
     FEATURE_WIPE,
     FEATURE_CLOCK,
@@ -33,126 +35,129 @@ enum feature {
     FEATURE_IFDOWN,       /* unplug A ifdown */
     FEATURE_BEFORE_WRITE, /* pause A before-write */
     FEATURE_SUCCESSOR,    /* resign A to B */
-    FEATURE_STORE,        /* the words for the nodes that report the role `store` */
-    FEATURE_KINDS,        /* the words `witness`, `monitor` and so on */
+    FEATURE_STORE,        /* the selectors for nodes with the role `store` */
+    FEATURE_KINDS,        /* the selectors `witness`, `monitor` and so on */
     FEATURE_COUNT
 };
 
-/* One look at a condition. */
+/* The inputs for one evaluation of a condition. */
 struct condition_query {
     const struct condition *condition;
     const struct state *state;
     int64_t now_us;
     bool has_who;
-    struct node_set who; /* what its WHO stands for now; without one, all nodes */
+    struct node_set who; /* the resolved WHO; all nodes if omitted */
 };
 
-/* What is known of a condition that has not come true. */
+/* The status of a condition that is not yet satisfied. */
 enum condition_forecast {
     FORECAST_UNDECIDED,
-    FORECAST_VACUOUS, /* it tests nothing so far, so it is not met even if it holds */
-    FORECAST_FAILING, /* more time will not help, but its details are still to come */
-    FORECAST_FAILED,  /* it fails at once */
+    FORECAST_VACUOUS, /* tests nothing so far, so it is not met even if it holds */
+    FORECAST_FAILING, /* will fail, but the details are still to come */
+    FORECAST_FAILED,  /* fails immediately */
 };
 
-/* How one of a subject's own conditions is judged.  It needs either `holds` or `poll`. */
+/* Callbacks that evaluate a custom condition.  Either `holds` or `poll` is required. */
 struct condition_evaluator {
-    /* Is called when its line begins.  Returns true if the command in *out has to be given. */
+    /* Called when the line starts.  Returns true if the command in *out must be submitted. */
     bool (*prepare)(const struct condition_query *query, struct condition_watch *watch,
                     struct command *out);
-    /* Is it true at this instant?  It may set watch->recheck_us. */
+    /* Returns true if the condition holds at this instant.  May set watch->recheck_us. */
     bool (*holds)(const struct condition_query *query, struct condition_watch *watch);
-    /* All of condition_poll(), for what is known only in hindsight. */
+    /* Replaces condition_poll(), for conditions that are decided only in hindsight. */
     int64_t (*poll)(const struct condition_query *query, struct condition_watch *watch);
     enum condition_forecast (*forecast)(const struct condition_query *query,
                                         const struct condition_watch *watch);
-    /* Adds why it is not met: "; ..." after who leads, or with HAS_CUSTOM_EXPLANATION the whole
-     * reason. */
+    /* Appends why the condition is not met: "; ..." after the leaders, or the whole reason with
+     * HAS_CUSTOM_EXPLANATION. */
     void (*explain)(const struct condition_query *query, const struct condition_watch *watch,
                     struct text *out);
     /* See condition_on_decided(). */
     void (*on_decided)(const struct condition_query *query, struct condition_watch *watch);
 };
 
-/* For a subject that measures what `outage below` and `no split brain` otherwise take from roles.
- */
+/* Callbacks for a subject that measures `outage below` and `no split brain` itself, instead of
+ * deriving them from roles. */
 struct condition_meter {
-    /* Returns true if the command in *out has to be given to take a measurement. */
+    /* Returns true if the command in *out must be submitted to take a measurement. */
     bool (*request)(const struct state *state, struct command *out);
-    /* Is all known that happened until watch->begun_us?  It may set when to look again. */
+    /* Returns true if the measurements cover the time up to watch->begun_us.  May set
+     * *recheck_us. */
     bool (*has_caught_up)(const struct condition_query *query, const struct condition_watch *watch,
                           int64_t *recheck_us);
-    /* `request` needs these two, which tell its result.  The second adds "; ...". */
+    /* These two report the result, and are required with `request`.  explain() appends "; ...". */
     struct outage (*longest_outage)(const struct state *state, int64_t from_us, int64_t now_us);
     void (*explain)(const struct condition_query *query, const struct condition_watch *watch,
                     struct text *out);
-    /* subject_trace.measure() replaces the outages that the state has. */
+    /* subject_trace.measure() overrides the outages in the state. */
     bool replaces_outages;
 };
 
-/* For a subject whose nodes need more than a role to be `ready`.  It has all of these. */
+/* Health checks, for a subject whose nodes need more than a role to be `ready`.  All are
+ * required. */
 struct condition_health {
-    /* Returns true if the command in *out has to be given to check the nodes. */
+    /* Returns true if the command in *out must be submitted to check the nodes. */
     bool (*request)(const struct state *state, struct command *out);
-    /* Returns those of `who` that no check since since_us shows to be healthy. */
+    /* Returns the nodes in `who` that have not passed a check since `since_us`. */
     struct node_set (*unhealthy)(const struct state *state, struct node_set who, int64_t since_us,
                                  int64_t now_us);
-    /* Adds why a node is among those. */
+    /* Appends why a node is unhealthy. */
     void (*describe)(const struct state *state, uint8_t node, int64_t now_us, struct text *out);
-    /* Returns the nodes whose bad health machine load cannot explain. */
+    /* Returns the unhealthy nodes that machine load cannot account for. */
     struct node_set (*broken)(const struct state *state, int64_t now_us);
 };
 
 struct subject_scenario {
-    /* ---- which statements it has ---- */
+    /* ---- supported statements ---- */
 
     struct feature_support {
         bool is_supported;
-        /* If it is not: why.  If it is: the hint for subjects that lack it and give no reason. */
+        /* If unsupported, the reason.  If supported, the default message for other subjects that do
+         * not support the feature. */
         const char *unsupported_message;
     } features[FEATURE_COUNT];
-    /* Its own conditions.  The table ends with a row of zeroes; subjects may share one. */
+    /* Custom conditions, terminated by a zeroed row.  Subjects may share a table. */
     const struct condition_info *conditions;
-    /* Its own rows of the table of faults, likewise. */
+    /* Custom fault templates, terminated by a zeroed row. */
     const struct fault_template *faults;
-    /* What runs of other subjects say to its own properties, and to rows without a `refusal`. */
+    /* Default error when another subject uses this subject's properties, commands or conditions. */
     const char *unsupported_message;
-    /* Checks a statement that passes all of the above against the setup of one run. */
+    /* Validates an otherwise supported statement against the setup of a run. */
     bool (*validate)(const struct statement *statement, const struct trace_header *header,
                      struct statement_error *error);
-    /* Returns why a run does not meet a requirement (static storage), or NULL if it may. */
+    /* Returns a static message if the run cannot meet the requirement, and otherwise NULL. */
     const char *(*unmet_reason)(enum requirement requirement, const struct trace_header *header);
-    /* Offers the words that depend on that setup, after completion_find() for a statement. */
+    /* Adds completions that depend on the run's setup.  Called after completion_find(). */
     void (*complete)(struct completions *completions, const struct trace_header *header,
                      const char *text, size_t cursor);
 
-    /* ---- when a command has taken effect; it has both of these or neither ---- */
+    /* ---- command confirmation: set both or neither ---- */
 
-    /* Returns the nodes that will answer it with one of the subject's own events. */
+    /* Returns the nodes that will confirm the command with a subject-specific event. */
     struct node_set (*responding_nodes)(const struct command *command, const struct state *state);
     bool (*is_response)(const struct command *command, const struct event *event);
 
-    /* ---- how conditions are judged ---- */
+    /* ---- condition evaluation ---- */
 
-    /* Sets up watch->own, so that what has happened until now does not count. */
+    /* Initializes the watch's private data, so that earlier events are ignored. */
     void (*begin_watch)(struct condition_watch *watch, const struct state *state);
     /* Returns the meter of this run; never NULL. */
     const struct condition_meter *(*meter)(const struct state *state);
     const struct condition_health *health;
 };
 
-/* Returns this part of a subject, or an empty one. */
+/* Returns the subject's scenario part, or an empty one. */
 static inline const struct subject_scenario *subject_scenario_of(const struct subject *subject) {
     static const struct subject_scenario empty;
     return subject->scenario != NULL ? subject->scenario : &empty;
 }
 
-/* Returns the nth of all conditions, those that subjects add included; NULL after the last. */
+/* Returns the nth condition, including those of all subjects, or NULL after the last. */
 const struct condition_info *subjects_condition(int nth);
 
-/* Returns why a subject lacks a feature, in static storage, or NULL if it has it. */
+/* Returns a static message if `subject` does not support `feature`, and otherwise NULL. */
 const char *subject_missing_feature_reason(const struct subject *subject, enum feature feature);
-/* These fill in *error if the answer is no. */
+/* These fill in *error when they return false. */
 bool subject_has_command(const struct subject *subject, const struct command *command,
                          struct statement_error *error);
 bool subject_has_condition(const struct subject *subject, const struct condition *condition,

@@ -1,19 +1,19 @@
-/* What the words of `survives` (core/trace/survives.h) stand for, and how they are told. */
+/* Maps statements to the fault classes of `survives` (core/trace/survives.h), and formats them. */
 #pragma once
 
 #include "core/base/text.h"
 #include "core/trace/command.h"
 
-/* These return the set of faults that a program must survive to be given such statements, one on
- * each line and as in a struct fault_template; or such a command. */
+/* Return the fault classes that a program must tolerate for these newline-separated statements (as
+ * in a struct fault_template), or for this command. */
 unsigned waiver_faults_of_statements(const char *statements);
 unsigned waiver_faults_of_command(const struct command *command);
 
-/* Adds "pauses and crashes". */
+/* Appends a list such as "pauses and crashes". */
 void waiver_add_faults(unsigned faults, struct text *out);
 
-/* Adds the member of `init_ok` that names these faults, each with `prefix` before its word. */
+/* Appends the `survives` field of `init_ok` for `faults`, with `prefix` before each name. */
 void waiver_add_json_field(unsigned faults, const char *prefix, struct text *out);
 
-/* Adds a line on how to waive those faults of a failure that TCP rules out, if it has any. */
+/* Appends a line on how to waive those of `faults` that TCP rules out, if there are any. */
 void waiver_add_advice(unsigned faults, struct text *out);

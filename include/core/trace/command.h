@@ -1,8 +1,8 @@
-/* Commands: statements of a scenario, with `leader` and the like resolved to names.
+/* Commands: scenario statements in which selectors such as `leader` are resolved to nodes.
  *
- * To add a fault, add a row to COMMANDS, and its effect to network_command() in network/network.c
- * or, if it cuts links, to is_cut_after() in trace/cuts.c.  Nothing else lists the commands:
- * parser, help, completion, traces and every engine follow from the row.
+ * To add a fault, add a row to COMMANDS, and implement it in network_command() in network/network.c
+ * or, if it cuts links, in severed_after() in trace/cuts.c.  The parser, help, completion, traces
+ * and engines are all driven by the row.
  */
 #pragma once
 
@@ -15,7 +15,7 @@
 #include "core/base/time.h"
 #include "core/trace/subject.h"
 
-/* What follows a command's word. */
+/* The argument syntax of a command.  WHO is a list of node names and selectors. */
 enum command_shape {
     SHAPE_NODES,    /* WHO… */
     SHAPE_GROUPS,   /* G | G [| G…] */
@@ -30,21 +30,21 @@ enum command_shape {
     SHAPE_MESSAGE,  /* WHO… {…} */
     SHAPE_PLAIN,    /* nothing */
     SHAPE_TEXT,     /* the rest of the line */
-    SHAPE_CUSTOM,   /* what the functions of its row read and print */
+    SHAPE_CUSTOM,   /* defined by command_info.read and .print */
 };
 
 enum command_trait {
     CUTS_LINKS = 1 << 0,      /* until `heal` */
-    IS_PASSIVE = 1 << 1,      /* it does nothing to nodes or links */
-    IS_UNLISTED = 1 << 2,     /* errors and completions do not offer it */
-    HAS_TARGET = 1 << 3,      /* its `target` is the one node that it is about, if any */
-    HAS_PEERS = 1 << 4,       /* its `target` is any number of nodes */
-    ENDS_FAULT = 1 << 5,      /* it ends a fault, whatever its arguments */
-    NEEDS_LIVE_NODE = 1 << 6, /* it does nothing to a node that is down */
-    IS_IMPLICIT = 1 << 7,     /* a run gives it by itself, so reports and saved scenarios omit it */
+    IS_PASSIVE = 1 << 1,      /* does not affect nodes or links */
+    IS_UNLISTED = 1 << 2,     /* omitted from error messages and completions */
+    HAS_TARGET = 1 << 3,      /* `target` is at most one node */
+    HAS_PEERS = 1 << 4,       /* `target` is any number of nodes */
+    ENDS_FAULT = 1 << 5,      /* always ends a fault */
+    NEEDS_LIVE_NODE = 1 << 6, /* has no effect on a node that is down */
+    IS_IMPLICIT = 1 << 7,     /* issued automatically; reports and saved scenarios omit it */
 };
 
-/* symbol, word, shape, traits, syntax, help */
+/* Columns: symbol, keyword, shape, traits, syntax, help. */
 #define COMMANDS(X)                                                                                \
     X(KILL, "kill", SHAPE_NODES, NEEDS_LIVE_NODE, "kill WHO... [mid-answer]",                      \
       "the node stops at once, as in a power loss; with mid-answer, a program is killed between "  \
@@ -104,7 +104,7 @@ enum command_kind {
 #define X(symbol, ...) COMMAND_##symbol,
     COMMANDS(X)
 #undef X
-        COMMAND_CUSTOM, /* one of those that a subject adds; command.custom_info tells which */
+        COMMAND_CUSTOM, /* subject-defined; see command.custom_info */
     COMMAND_COUNT
 };
 
@@ -116,128 +116,127 @@ extern const struct command_info {
     enum command_shape shape;
     unsigned traits;
 
-    /* Only for SHAPE_CUSTOM: read and print what follows the word. */
+    /* SHAPE_CUSTOM only: read and print the arguments. */
     bool (*read)(struct reader *in, struct command *out, struct unresolved *unresolved);
     void (*print)(const struct command *command, const struct unresolved *unresolved,
                   struct text *out);
 
-    /* Only for a subject's own; both may be NULL. */
-    const char *unsupported_text; /* what a run of another subject says to it */
-    /* After a `revive`, is it a further step of that repair?  See scenario/anchor.h. */
+    /* Subject-defined commands only; both may be NULL. */
+    const char *unsupported_text; /* error message when used with another subject */
+    /* Returns true if the command continues the repair of a preceding `revive`; see
+     * scenario/anchor.h. */
     bool (*completes_revive)(const struct command *command);
 } command_info[COMMAND_CUSTOM];
 
-/* What a note means to the run.  Its text is only for people.  A scenario can only make remarks. */
+/* The meaning of a note; its text is never parsed.  Scenarios can only add NOTE_PLAIN. */
 enum note_kind {
     NOTE_PLAIN,
     NOTE_WARNING,   /* the last one is repeated with the verdict */
-    NOTE_GAVE_UP,   /* the run stops waiting for its nodes, and the text is its result */
-    NOTE_SEPARATED, /* a run that has given up cuts the links between its leaders */
-    NOTE_TIME,      /* the time of day, by which the logs of the nodes are matched with the trace */
-    NOTE_UNDECIDED, /* a check has ended without evidence either way, and the run goes on */
+    NOTE_GAVE_UP,   /* the run stops waiting for its nodes; the text is its result */
+    NOTE_SEPARATED, /* after giving up, the run cuts the links between its leaders */
+    NOTE_TIME,      /* wall clock time, for aligning node logs with the trace */
+    NOTE_UNDECIDED, /* a check was inconclusive, and the run continues */
     NOTE_KIND_COUNT
 };
 extern const struct note_info {
     const char *name;  /* in a trace */
-    const char *label; /* what people read before the text */
+    const char *label; /* displayed before the text */
 } note_info[NOTE_KIND_COUNT];
 
 enum { NOTE_BYTES = 176, DRIFT_STATEMENT_PPM_MAX = 900000 };
-enum { SEARCH_TEXT_BYTES = 80 }; /* in quotes it may be twice as long, and must fit into an event */
+enum { SEARCH_TEXT_BYTES = 80 }; /* must fit into an event even if quoting doubles it */
 #define CLOCK_OFFSET_MAX_US (20000 * US_PER_DAY) /* no clock goes back before 1970 */
 
-/* The comment at each member begins with the kinds (COMMAND_...) or the shapes that have it. */
+/* Member comments name the kinds or shapes that use the member. */
 struct command {
     enum command_kind kind;
-    struct node_set nodes;  /* all shapes that have WHO… first */
+    struct node_set nodes;  /* all shapes that start with WHO… */
     struct node_set target; /* see HAS_TARGET and HAS_PEERS */
     union {
-        bool is_target_first; /* it is written with its target first: "C on A" */
+        bool is_target_first; /* written as "C on A" */
         bool before_write;    /* PAUSE: between the next check of the lease and the write */
-        bool mid_response;    /* KILL: between two lines of a program's next answer */
+        bool mid_response;    /* KILL: between two lines of a program's next response */
         bool is_ifdown;       /* UNPLUG: the interface loses its addresses and routes */
     };
     uint8_t from, to;    /* see command_affects_links(): the ends of a link; NODE_NONE: all links */
-    bool one_way;        /* CUT, HOLD, HEAL: the link from `to` back to `from` is left alone */
+    bool one_way;        /* CUT, HOLD, HEAL: the reverse direction is unaffected */
     bool fails, hangs;   /* DISK */
-    bool is_full;        /* DISK that `fails`: it does so only where space is needed */
+    bool is_full;        /* DISK with `fails`: only writes that need space fail */
     uint8_t note_kind;   /* NOTE: enum note_kind */
     int64_t delay_us;    /* SHAPE_DURATION, and a slow DISK */
     uint32_t ppm;        /* SHAPE_PERCENT: 0..1,000,000 */
     int32_t drift_ppm;   /* DRIFT */
-    int64_t step_us;     /* CLOCK: how far it jumps, backwards if negative; 0: `resync` */
+    int64_t step_us;     /* CLOCK: signed step; 0 means `resync` */
     uint8_t group_count; /* PARTITION: the groups as named, 1..NODES_MAX */
     struct node_set group[NODES_MAX];
     union {
-        char note[NOTE_BYTES]; /* NOTE: its text */
-        char body[NOTE_BYTES]; /* TELL: the body of the message, a JSON object */
-        char
-            volume[SEARCH_TEXT_BYTES]; /* DISK that `is_full`: a part of the paths, or "" for all */
+        char note[NOTE_BYTES];          /* NOTE: its text */
+        char body[NOTE_BYTES];          /* TELL: the message, a JSON object */
+        char volume[SEARCH_TEXT_BYTES]; /* DISK with `is_full`: a path substring, or "" for all */
         struct {
-            const struct command_info *custom_info; /* OWN: its row in the subject's table */
+            const struct command_info *custom_info; /* CUSTOM: its row in the subject's table */
             PRIVATE_STORAGE(160);
         };
     };
 };
 
-/* Does it take effect only later, in the middle of a write or of an answer? */
+/* Returns true for `pause before-write` and `kill mid-answer`, which take effect later. */
 static inline bool command_is_deferred(const struct command *command) {
     return (command->kind == COMMAND_PAUSE && command->before_write) ||
            (command->kind == COMMAND_KILL && command->mid_response);
 }
-/* Returns the row that describes the command's kind. */
 static inline const struct command_info *command_info_of(const struct command *command) {
     return command->kind == COMMAND_CUSTOM ? command->custom_info : &command_info[command->kind];
 }
 static inline bool command_has(const struct command *command, enum command_trait trait) {
     return (command_info_of(command)->traits & trait) != 0;
 }
-/* The word with which a scenario gives this command, such as "kill"; static storage. */
+/* Returns the command's keyword, such as "kill"; static storage. */
 static inline const char *command_word(const struct command *command) {
     return command_info_of(command)->word;
 }
-/* Does it end the lives of its nodes without warning? */
+/* Returns true if the command stops its nodes abruptly. */
 static inline bool command_kills(enum command_kind kind) {
     return kind == COMMAND_KILL || kind == COMMAND_CRASH;
 }
-/* Does it change which links are cut?  See trace/cuts.h. */
+/* Returns true if the command changes which links are cut; see trace/cuts.h. */
 static inline bool command_changes_cuts(const struct command *command) {
     return command_has(command, CUTS_LINKS) || command->kind == COMMAND_HEAL ||
            command->kind == COMMAND_PLUG;
 }
-/* Is it a `disk ... full` that is only about some files? */
+/* Returns true for a `disk ... full` that is limited to some paths. */
 static inline bool command_fills_volume(const struct command *command) {
     return command->kind == COMMAND_DISK && command->is_full && command->volume[0] != '\0';
 }
-/* Is it a `heal` without names?  That also ends `unplug`, and what obstructs a node. */
+/* Returns true for `heal` without arguments, which also ends `unplug` and clears
+ * state.obstructed. */
 static inline bool command_heals_all(const struct command *command) {
     return command->kind == COMMAND_HEAL && command->from == NODE_NONE;
 }
-/* Does it do something to nodes or links? */
+/* Returns true if the command affects nodes or links. */
 static inline bool command_disturbs(const struct command *command) {
     return !command_has(command, IS_PASSIVE);
 }
-/* Does it end a fault, as `heal` and `delay 0` do? */
+/* Returns true if the command ends a fault, as `heal` and `delay 0` do. */
 bool command_is_repair(const struct command *command);
-/* Does it begin one? */
 static inline bool command_is_fault(const struct command *command) {
     return command_disturbs(command) && !command_is_repair(command);
 }
-/* Does this kind of command use `from` and `to`? */
+/* Returns true if the command uses `from` and `to`. */
 bool command_affects_links(const struct command *command);
-/* Does a command on a link act in both of its directions? */
+/* Returns true if a link command affects both directions. */
 bool command_is_two_way(const struct command *command);
-/* Returns the kind of command that begins with this word, or NULL. */
+/* Returns the command with this keyword, or NULL. */
 const struct command_info *command_by_word(const char *word);
-/* Returns the amount of a link fault, a drift or a clock's step: microseconds or ppm. */
+/* Returns the magnitude of a link fault, drift or clock step, in microseconds or ppm. */
 int64_t command_amount(const struct command *command);
-/* Returns how far a wall clock that was offset_us ahead of the true time is ahead after a `clock`
- * command.  Steps add up, to at most CLOCK_OFFSET_MAX_US in either direction. */
+/* Returns a wall clock's offset after a `clock` command.  Steps accumulate, up to
+ * CLOCK_OFFSET_MAX_US in either direction. */
 int64_t command_clock_offset_us(const struct command *command, int64_t offset_us);
-/* Warns of a `drift` beyond the bound that the timers allow for.  False: nothing to warn of. */
+/* Writes a warning and returns true if the command is a `drift` beyond bound_ppm. */
 bool command_warn(const struct command *command, uint32_t bound_ppm, struct text *out);
 
-/* What WHO can be besides names: symbol, word, help */
+/* Selectors: keywords that stand for nodes.  Columns: symbol, keyword, help. */
 #define SELECTORS(X)                                                                               \
     X(LEADER, "leader", "who leads now")                                                           \
     X(FOLLOWER, "follower", "the first node after the leader that runs and reaches it now")        \
@@ -263,75 +262,77 @@ enum selector {
     SELECTOR_COUNT
 };
 
-/* Sets of words, with a bit for each enum selector. */
+/* Selector sets, with one bit per enum selector. */
 enum {
     SELECTORS_STORE = 1u << SELECTOR_STORE | 1u << SELECTOR_STORE_LEADER,
-    /* They are in the order of enum kind. */
+    /* In the order of enum kind. */
     SELECTORS_KIND = 1u << SELECTOR_WITNESS | 1u << SELECTOR_MONITOR | 1u << SELECTOR_ARBITER |
                      1u << SELECTOR_PROXY,
-    /* Those that count from a leader; see scenario/anchor.h. */
+    /* Relative to a leader; see scenario/anchor.h. */
     SELECTORS_GROUP = 1u << SELECTOR_NEXT | 1u << SELECTOR_OTHERS | 1u << SELECTOR_MINORITY |
                       1u << SELECTOR_MAJORITY,
-    /* Those that mean nobody until there has been a leader. */
+    /* Empty until there has been a leader. */
     SELECTORS_NEED_LEADER = SELECTORS_GROUP | 1u << SELECTOR_LEADER | 1u << SELECTOR_FOLLOWER |
                             1u << SELECTOR_OLD_LEADER,
 };
 
-/* What is added to a message that `minority` stands for no node. */
+/* Appended to the error message when `minority` matches no node. */
 #define NO_MINORITY_HINT ": a `minority` takes three voters; try `old-leader`"
 
-/* The parts of a statement that are resolved only when it runs; all zero: none. */
+/* The parts of a statement that are resolved at execution time; all zero if there are none. */
 struct unresolved {
-    uint16_t
-        selectors[NODES_MAX]; /* bits of enum selector, for each WHO of the statement in turn */
-    struct duration delay;    /* DELAY, DISK: a duration counted in timers */
+    uint16_t selectors[NODES_MAX]; /* a selector set for each node list of the statement */
+    struct duration delay;         /* DELAY, DISK: a multiple of a timer */
 };
 
-/* A command's target or peers are the second WHO, wherever they are written. */
+/* Index of a command's target or peers in unresolved.selectors, wherever they are written. */
 enum { NODE_LIST_TARGET = 1 };
-/* Returns the word that stands for a command's target, as a bit of enum selector, or 0. */
+/* Returns the selector bit of a command's target, or 0. */
 static inline uint16_t command_target_selector(const struct command *command,
                                                const struct unresolved *unresolved) {
     return command_has(command, HAS_TARGET) ? unresolved->selectors[NODE_LIST_TARGET] : 0;
 }
-/* Has it a target, by name or by such a word? */
+/* Returns true if the command has a target, by name or by selector. */
 static inline bool command_has_target(const struct command *command,
                                       const struct unresolved *unresolved) {
     return !set_is_empty(command->target) || command_target_selector(command, unresolved) != 0;
 }
 
-/* Does any WHO have one of these words, which are bits of enum selector? */
+/* Returns true if any node list uses one of `selectors`. */
 bool selectors_in_use(const struct unresolved *unresolved, unsigned selectors);
-/* Reads one word for nodes that is not among `used`, and returns its bit, or 0 if there is none.
- * `needs_more`: the statement must go on after this WHO.  Then a `store leader` that would be its
- * last argument is read as `store` alone, as in `cut store leader`. */
+/* Reads a selector that is not in `used`, and returns its bit, or 0.  If `needs_more` is set,
+ * another argument must follow, so a final `store leader` is read as `store` alone, as in `cut
+ * store leader`. */
 uint16_t selector_read(struct reader *in, unsigned used, bool needs_more);
-/* Reads the i-th WHO of a statement: its names into *names, and its words into `unresolved`.
- * Returns false if it is empty.  If `unresolved` is NULL, only names are allowed. */
+/* Reads the i-th node list of a statement: its names into *names and its selectors into
+ * `unresolved`.  Returns false if the list is empty.  If `unresolved` is NULL, only names are
+ * allowed. */
 bool node_list_read(struct reader *in, int i, struct unresolved *unresolved,
                     struct node_set *names);
-/* Writes " A C leader".  `selectors` has a bit for each enum selector. */
+/* Appends a node list: " A C leader". */
 void node_list_print(struct node_set names, uint16_t selectors, struct text *out);
-/* Reads a command.  Returns false if none begins here, and then consumes nothing; or if it is
- * wrong, and then the reader has failed.  If `unresolved` is NULL, nothing may be unresolved. */
+/* Reads a command.  Returns false without consuming anything if no command starts here, or with the
+ * reader failed on a syntax error.  If `unresolved` is NULL, selectors and timer units are not
+ * allowed. */
 bool command_read(struct reader *in, struct command *out, struct unresolved *unresolved);
-/* Reads "WHO... [to WHO]", or if out->is_target_first is set "WHO on WHO...".  A name may stand on
- * both sides, because that is what the trace has if `resign leader to B` finds B leading. */
+/* Reads "WHO... [to WHO]", or "WHO on WHO..." if out->is_target_first is set.  A node may appear on
+ * both sides, as in the trace of `resign leader to B` while B leads. */
 bool command_read_nodes(struct reader *in, struct command *out, struct unresolved *unresolved);
-/* Writes the nodes on which a command acts, and its target. */
+/* Appends a command's nodes and target. */
 void command_print_nodes(const struct command *command, const struct unresolved *unresolved,
                          struct text *out);
-/* Reads what command_print() writes, for a ring of `nodes`. */
+/* Parses the output of command_print(), for a cluster of `nodes` nodes. */
 bool command_parse(const char *string, uint8_t nodes, struct command *out);
-/* The canonical text: names in order, single spaces. */
+/* Appends the canonical form: sorted names, single spaces. */
 void command_print(const struct command *command, struct text *out);
-/* Like command_print(), with the parts in `unresolved` as the user gave them. */
+/* Like command_print(), but includes the unresolved parts as the user wrote them. */
 void command_print_unresolved(const struct command *command, const struct unresolved *unresolved,
                               struct text *out);
-/* Like command_print(), but for people: a note begins with the label of its kind. */
+/* Like command_print(), but for display: a note starts with the label of its kind. */
 void command_describe(const struct command *command, struct text *out);
 
-/* Returns a note with as much of the text as fits, up to any `#`, which would begin a comment. */
+/* Returns a note command.  The text is truncated to fit, and at any `#`, which would start a
+ * comment. */
 struct command command_note(enum note_kind kind, const char *text);
 static inline bool command_is_note(const struct command *command, enum note_kind kind) {
     return command->kind == COMMAND_NOTE && command->note_kind == kind;

@@ -1,9 +1,11 @@
-/* Which links are cut.  Each direction of a link is cut on its own.
+/* The set of cut links.  Each direction of a link is cut separately.
  *
- * A link that is held counts as cut, but loses nothing: its messages wait until it is healed.
+ * A held link counts as cut, but queues its messages until it is healed.
  *
- * All links of an unplugged node count as cut.  The two causes are independent: `plug` leaves a
- * partition in place, and `partition` plugs no node in.  Only `heal` without names ends both. */
+ * All links of an unplugged node count as cut.  Unplugging and partitions are independent: `plug`
+ * does not heal a partition, and `partition` does not plug a node in.  Only `heal` without
+ * arguments ends both.
+ */
 #pragma once
 
 #include <stdbool.h>
@@ -14,45 +16,43 @@
 
 struct cuts {
     uint8_t nodes;
-    struct node_set blocked[NODES_MAX]; /* [from]: the nodes it does not reach */
-    struct node_set severed[NODES_MAX]; /* [from]: the same, if no node were unplugged */
-    struct node_set held[NODES_MAX];    /* [from]: those of `severed` whose messages wait */
+    struct node_set blocked[NODES_MAX]; /* [from]: unreachable nodes */
+    struct node_set severed[NODES_MAX]; /* [from]: the same, ignoring `unplugged` */
+    struct node_set held[NODES_MAX];    /* [from]: the subset of `severed` that is held */
     struct node_set unplugged;
-    uint32_t generation[NODES_MAX]
-                       [NODES_MAX]; /* [from][to]: each cut adds 1 and loses what is in flight */
+    uint32_t generation[NODES_MAX][NODES_MAX]; /* [from][to]: incremented by each cut */
 };
 
-/* Begins with every link between so many nodes working. */
+/* Starts with all links working. */
 static inline void cuts_init(struct cuts *self, uint8_t nodes) {
     *self = (struct cuts){ .nodes = nodes };
 }
-/* Applies a command for which command_changes_cuts() holds; false for any other.  A link that
- * becomes held keeps its generation. */
+/* Applies a command and returns true if command_changes_cuts() holds for it.  Holding a link does
+ * not change its generation. */
 bool cuts_apply(struct cuts *self, const struct command *command);
-/* Are the same links severed and held, and the same nodes unplugged? */
+/* Compares the severed links, held links and unplugged nodes. */
 bool cuts_equal(const struct cuts *self, const struct cuts *other);
 /* Returns the cuts that would remain after `plug all`. */
 struct cuts cuts_if_plugged(const struct cuts *self);
-/* A node always reaches itself. */
+/* Returns true if the link works.  A node always reaches itself. */
 static inline bool cuts_reach(const struct cuts *self, uint8_t from, uint8_t to) {
     return !set_has(self->blocked[from], to);
 }
-/* Do the messages on this link wait, rather than get lost? */
 static inline bool cuts_is_held(const struct cuts *self, uint8_t from, uint8_t to) {
     return set_has(self->held[from], to);
 }
-/* The node and those that have a working link with it in both directions. */
+/* Returns `node` and the nodes that have a working two-way link with it. */
 struct node_set cuts_mutual(const struct cuts *self, uint8_t node);
-/* The node and those of `among` that are connected to it by a path of such links. */
+/* Returns `node` and the nodes of `among` that are connected to it by a path of two-way links. */
 struct node_set cuts_group(const struct cuts *self, struct node_set among, uint8_t node);
-/* Splits all nodes into such groups, that of node A first.  Returns their number. */
+/* Splits all nodes into connected groups, starting with that of node A.  Returns the number of
+ * groups. */
 uint8_t cuts_sides(const struct cuts *self, struct node_set side[NODES_MAX]);
-/* Is any link cut, in either direction? */
+/* Returns true if any link is cut, in either direction. */
 bool cuts_any(const struct cuts *self);
-/* Is any link held? */
 bool cuts_any_held(const struct cuts *self);
 /* Returns the cuts that would remain if the held links were healed. */
 struct cuts cuts_without_held(const struct cuts *self);
-/* Do all links within each group work, and none between groups?  If not, the ring is
- * half-connected. */
+/* Returns true if all links within each group work and none between groups does, that is, if there
+ * is no partial or one-way partition. */
 bool cuts_are_clean(const struct cuts *self);

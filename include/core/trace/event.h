@@ -1,4 +1,4 @@
-/* The events of a trace.  Their JSON fields are listed in trace/jsonl.c. */
+/* Trace events.  Their JSON fields are listed in trace/jsonl.c. */
 #pragma once
 
 #include <stdbool.h>
@@ -15,13 +15,13 @@
 #include "core/trace/subject.h"
 
 enum event_trait {
-    IS_CLUSTER_WIDE = 1, /* it is about all nodes */
+    IS_CLUSTER_WIDE = 1, /* concerns all nodes */
     IS_STEP_OUTPUT = 2,  /* a node's response to a message or a timer */
-    IS_ROUTINE = 4,      /* it happens all the time */
-    ENDS_PROCESS = 8,    /* of an own event: a process has ended, though its node is up */
+    IS_ROUTINE = 4,      /* happens continually */
+    ENDS_PROCESS = 8,    /* custom events: a process exited, but its node is up */
 };
 
-/* symbol, JSON name, traits, help */
+/* Columns: symbol, JSON name, traits, help. */
 #define EVENTS(X)                                                                                  \
     X(START, "start", 0, "the node started, or was revived")                                       \
     X(STOP, "stop", 0, "the node was killed or has ended")                                         \
@@ -62,7 +62,7 @@ enum event_kind {
 #define X(symbol, ...) EVENT_##symbol,
     EVENTS(X)
 #undef X
-        EVENT_CUSTOM, /* one of those that the subject adds; event.custom_info tells which */
+        EVENT_CUSTOM, /* subject-defined; see event.custom_info */
     EVENT_COUNT
 };
 
@@ -73,50 +73,50 @@ extern const struct event_info {
     unsigned traits;
     const char *help;
 
-    /* Only for a subject's own events, which need both. */
+    /* Required for subject-defined events, otherwise NULL. */
     const struct json_field *fields; /* see trace/fields.h */
     void (*describe)(const struct event *event, struct text *out);
 } event_info[EVENT_CUSTOM];
 
-/* EVENT_BODY_BYTES: how much of a program's message a trace keeps. */
+/* A trace stores the first EVENT_BODY_BYTES of a program's message. */
 enum { EVENT_TEXT_BYTES = 240, EVENT_WORD_BYTES = 24, EVENT_BODY_BYTES = 200 };
 
-/* The role of a polled node that gave no answer when it was asked for it. */
+/* The role of a polled node that did not respond. */
 #define ROLE_NAME_UNKNOWN "unknown"
-/* The same, before its first answer in this life. */
+/* The role of a polled node before its first response in this incarnation. */
 #define ROLE_NAME_STARTING "starting"
-/* Of one that is up, while its server has exited. */
+/* The role of a node that is up, but whose server has exited. */
 #define ROLE_NAME_EXITED "exited"
 
-/* Does this word for a role stand for no answer? */
+/* Returns true if the role name means that the node did not respond. */
 static inline bool role_is_unresponsive(const char *role_name) {
     return text_equal(role_name, ROLE_NAME_UNKNOWN) || text_equal(role_name, ROLE_NAME_STARTING);
 }
 
-/* Something that happened.  The comment at each member begins with the kinds of event that have it,
- * without their prefix EVENT_.  Members of a union share their bytes and belong to different kinds,
- * so look at `kind` before reading one, and initialise only one of them.
+/* One event.  Member comments name the kinds that use the member, without the prefix EVENT_.
+ * Members of a union belong to different kinds, so check `kind` before reading one.
  *
- * Zero the whole struct first: events are compared as bytes.  What a program did not
- * report is TERM_NONE, NODE_NONE or TIME_NEVER. */
+ * Zero the whole struct first, because events are compared bytewise.  Values that a program did not
+ * report are TERM_NONE, NODE_NONE or TIME_NEVER.
+ */
 struct event {
-    /* Every kind has these four. */
-    int64_t t_us; /* never falls within a trace */
+    /* Common to all kinds */
+    int64_t t_us; /* never decreases within a trace */
     uint64_t seq; /* from 1; set by the monitor */
     enum event_kind kind;
-    uint8_t node; /* whose event it is, or NODE_NONE */
+    uint8_t node; /* where it happened, or NODE_NONE */
 
     /* Other nodes */
     union {
-        uint8_t leader;    /* VOTE FOLLOW RELEASE: whom `node` votes for, follows, is free of */
+        uint8_t leader;    /* VOTE FOLLOW RELEASE: the node voted for or followed */
         uint8_t voted_for; /* START: the vote in its hard state, or NODE_NONE */
     };
     uint8_t from; /* SEND DELIVER DROP: the sender of the message */
     union {
         uint8_t to;      /* SEND DELIVER DROP: the receiver of the message */
-        uint8_t skipped; /* SKIP: the node that did not answer */
+        uint8_t skipped; /* SKIP: the node that did not acknowledge */
     };
-    uint8_t origin; /* SEND DELIVER DROP SKIP: who began the message, or the acknowledged one */
+    uint8_t origin; /* SEND DELIVER DROP SKIP: as in struct message */
 
     /* Enumerations and flags */
     enum message_kind message;    /* SEND DELIVER DROP SKIP */
@@ -126,67 +126,66 @@ struct event {
     uint8_t property;             /* VIOLATION: enum property */
     union {
         bool accepted;      /* WRITE */
-        bool is_leaderless; /* EXPECT with a span: it could not be met while the cluster was down */
+        bool is_leaderless; /* EXPECT with a span: could not be met without a leader */
     };
     bool met;               /* EXPECT */
-    bool is_unexecuted;     /* EXPECT: the line that failed is a fault or a `wait` */
+    bool is_unexecuted;     /* EXPECT: the failed statement is a fault or a `wait` */
     bool expected;          /* VIOLATION */
-    bool reordered;         /* SEND: it may leave the order of its link */
-    bool revived;           /* START: not the common start */
-    bool direct;            /* SEND DELIVER DROP: not round the ring */
-    bool has_exited;        /* ERROR: the program exited.  OWN */
+    bool reordered;         /* SEND: exempt from the link's FIFO order */
+    bool revived;           /* START: a restart */
+    bool direct;            /* SEND DELIVER DROP: bypasses the ring */
+    bool has_exited;        /* ERROR CUSTOM: the program exited */
     bool reports_no_leader; /* ROLE: the program has never reported a leader */
-    bool routine;           /* SEND DELIVER DROP of packets: a sample of the steady traffic */
+    bool routine;           /* SEND DELIVER DROP of packets: a sample of background traffic */
 
     /* Terms and counts */
-    uint32_t term;        /* START PRE_VOTE ROLE VOTE LEASE FOLLOW RELEASE LEADER_WRITE WRITE SEND
-                             DELIVER DROP: the term that the event is about */
+    /* START PRE_VOTE ROLE VOTE LEASE FOLLOW RELEASE LEADER_WRITE WRITE SEND DELIVER DROP. */
+    uint32_t term;
     uint32_t needed_term; /* SEND: as in struct message */
     uint32_t hop;         /* SEND: as in struct message */
     union {
         uint32_t write_number; /* LEADER_WRITE WRITE: counted from 1 in each term */
-        uint32_t packets;      /* SEND of packets: those on the link since the last SEND */
+        uint32_t packets;      /* SEND of packets: count on the link since the last SEND */
     };
-    uint32_t bytes;              /* SEND of packets: the size of its `packets` */
+    uint32_t bytes;              /* SEND of packets: their total size */
     uint32_t highest_token;      /* WRITE: the highest fencing token accepted so far */
     uint32_t membership_version; /* MEMBERSHIP, and LEASE ROLE with the quorum `active` */
     union {
-        uint32_t scenario_line; /* EXPECT: where the expectation stands; 0: it was typed */
-        uint32_t cause_seq;     /* VIOLATION: the `seq` of the event that broke the property; 0: a
-                                   deadline passed */
+        uint32_t scenario_line; /* EXPECT: 0 if entered interactively */
+        uint32_t cause_seq; /* VIOLATION: `seq` of the violating event; 0 for a missed deadline */
     };
 
-    /* Ids and times */
+    /* IDs and times */
     union {
         struct {
             uint64_t id;      /* SEND DELIVER DROP: of the message */
-            uint64_t copy_of; /* SEND: the id of the duplicated message, or 0 */
+            uint64_t copy_of; /* SEND: ID of the duplicated message, or 0 */
             union {
-                int64_t vote_until_us;  /* START VOTE: when the node's vote ends */
-                int64_t lease_until_us; /* LEASE: when it ends */
-                int64_t skipped_us;     /* CLOCK: how much time was left out */
+                int64_t vote_until_us;  /* START VOTE: vote expiry */
+                int64_t lease_until_us; /* LEASE: lease expiry */
+                int64_t skipped_us;     /* CLOCK: the time that was skipped */
                 int64_t began_us; /* VIOLATION: when it began, if that is before t_us; else 0 */
             };
             int64_t sent_us; /* SEND of a heartbeat: when it left its origin */
         };
         struct {
-            /* EXPECT ERROR of a run in real time: it has failed for what did or did not happen in
-             * this span.  Both are 0 if it does not hang on time.  BUSY: the span ends at t_us.
-             * OWN. */
+            /* EXPECT ERROR in real time: the interval on whose timing the failure depends; both 0
+             * if it does not depend on timing.  BUSY: the span, which ends at t_us.  Also
+             * CUSTOM. */
             int64_t span_from_us, span_until_us;
             union {
-                int64_t cpu_wait_us; /* BUSY: for how long, at most, something waited in it */
+                int64_t cpu_wait_us; /* BUSY: upper bound on CPU wait time in the span */
                 PRIVATE_STORAGE(16);
             };
         };
     };
 
-    const struct event_info *custom_info; /* OWN: its row in the subject's table */
+    const struct event_info *custom_info; /* CUSTOM: its row in the subject's table */
 
     /* Sets of nodes */
     union {
         struct node_set votes;  /* LEASE SEND: the votes that were collected */
-        struct node_set voters; /* VOTERS: as `node` sees them; empty: it no longer says */
+        struct node_set voters; /* VOTERS: as `node` sees them; empty: no longer reported */
     };
     union {
         struct node_set members;     /* MEMBERSHIP */
@@ -194,44 +193,42 @@ struct event {
     };
     struct node_set joining, leaving; /* MEMBERSHIP */
 
-    /* Texts, and the large parts of single kinds */
+    /* Text and other large payloads */
     union {
         struct command command;              /* COMMAND */
-        char statement[EVENT_TEXT_BYTES];    /* EXPECT: the expectation as it is written */
-        char detail[EVENT_TEXT_BYTES];       /* VIOLATION ERROR: what went wrong */
-        char custom_text[EVENT_TEXT_BYTES];  /* OWN */
+        char statement[EVENT_TEXT_BYTES];    /* EXPECT: the expectation as written */
+        char detail[EVENT_TEXT_BYTES];       /* VIOLATION ERROR: the description */
+        char custom_text[EVENT_TEXT_BYTES];  /* CUSTOM */
         char stored_value[EVENT_TEXT_BYTES]; /* STORE: its first EVENT_BODY_BYTES */
         char body[EVENT_TEXT_BYTES];         /* SEND of a program: its first EVENT_BODY_BYTES */
-        char explanation[EVENT_TEXT_BYTES];  /* ROLE LEASE FOLLOW of a program: its own, or "" */
+        char explanation[EVENT_TEXT_BYTES];  /* ROLE LEASE FOLLOW of a program: its reason, or "" */
     };
     union {
-        /* The built-in election leaves these "": it has `message` and `role`. */
+        /* Empty in the built-in election, which uses `message` and `role`. */
         char message_type[EVENT_WORD_BYTES]; /* SEND DELIVER DROP of a program */
-        char role_name[EVENT_WORD_BYTES];    /* ROLE of a program: its own word for the role */
-        char custom_name[EVENT_WORD_BYTES];  /* OWN */
+        char role_name[EVENT_WORD_BYTES];    /* ROLE of a program: as reported */
+        char custom_name[EVENT_WORD_BYTES];  /* CUSTOM */
     };
 };
 _Static_assert(sizeof(struct event) <= 400, "a history holds millions of events: keep them small");
 
-/* Receives events in the order in which they happen. */
+/* Receives events in order. */
 struct event_sink {
     void (*put)(struct event_sink *self, const struct event *event);
 };
 
-/* Returns the row that describes the event's kind. */
 static inline const struct event_info *event_info_of(const struct event *event) {
     return event->kind == EVENT_CUSTOM ? event->custom_info : &event_info[event->kind];
 }
-/* The name of its kind in a trace; static storage. */
+/* Returns the name of the event's kind in a trace; static storage. */
 static inline const char *event_name(const struct event *event) {
     return event_info_of(event)->name;
 }
-/* When an EVENT_VIOLATION began.  Some are known only later, as an outage of lost writes is. */
+/* Returns when an EVENT_VIOLATION began, which may be before it was detected. */
 static inline int64_t event_violated_us(const struct event *violation) {
     return violation->began_us > 0 ? violation->began_us : violation->t_us;
 }
-/* A program's role: `leader`, `candidate` (ROLE_CANDIDATE), or anything else for a follower. */
+/* Maps a program's role name to a role.  Anything but `leader` and `candidate` is a follower. */
 enum role role_by_name(const char *name);
-/* Writes a statement with its multiples of timers in real time: "within 20P" as "within 10.71 s".
- */
+/* Appends a statement with timer multiples converted to times: "within 20P" as "within 10.71 s". */
 void event_add_statement(const char *statement, const struct timers *timers, struct text *out);

@@ -1,15 +1,14 @@
-/* The failovers of a run: each time that leadership has moved from one node to another.
+/* Failover measurement.
  *
- * A failover ends when another node leads.  It begins at the first of these that there is:
- *   1. the fault that struck the leader: it was killed, paused, shut down, asked to resign or
- *      partitioned from the majority, its disk hung, a fault of the subject's own hit it, or
- *      a node with the role `store` came back empty;
- *   2. the cut of the link between the old leader and the new one;
- *   3. the cut of another of the old leader's links, if no other fault has come since;
- *   4. the old leader's loss of leadership.
- * A leader that is elected again, with no other in between, has had no failover.  Nor is it one if
- * a second leader appears without any of the four: it would have no beginning.  Nor does a node
- * that is itself partitioned from the majority take over from a leader that leads on unharmed.
+ * A failover ends when another node leads.  It begins at the first of these that applies:
+ *  1. the fault that hit the leader: a kill, pause, shutdown, resignation, partition from the
+ *     majority, hung disk or subject-defined fault, or the restart of a `store` node with an empty
+ *     disk;
+ *  2. the cut of the link between the old leader and the new one;
+ *  3. the cut of another link of the old leader, if no other fault has followed;
+ *  4. the old leader's loss of leadership.
+ * These are not failovers: the reelection of the same leader, a second leader that appears without
+ * any of the above, and a leader in a minority while the unaffected leader continues.
  */
 #pragma once
 
@@ -21,50 +20,50 @@
 struct command;
 struct state;
 
-/* What a command does to the leader, beyond what the state shows of its life, disk and links. */
+/* The effect of a command on the leader, beyond what the state shows of its process, disk and
+ * links. */
 enum fault_effect {
     FAULT_EFFECT_NONE,
-    FAULT_EFFECT_HIT,      /* a failover that follows counts from here */
-    FAULT_EFFECT_OBSTRUCT, /* it stops a part of the leader's traffic, which may not matter */
-    FAULT_EFFECT_CLEAR,    /* nothing obstructs the leader any more */
+    FAULT_EFFECT_HIT,      /* a subsequent failover is measured from here */
+    FAULT_EFFECT_OBSTRUCT, /* blocks part of the leader's traffic, which may be harmless */
+    FAULT_EFFECT_CLEAR,    /* ends all obstructions of the leader */
 };
 
 struct failover {
     int64_t from_us, length_us;
-    bool is_by_fault; /* from_us is when a fault struck the old leader */
+    bool is_by_fault; /* from_us is the time of a fault */
 };
 
-/* Part of struct availability.  A time that has not happened is TIME_PAST. */
+/* Part of struct availability.  Unset times are TIME_PAST. */
 struct failovers {
     bool has_many_leaders;
     uint64_t count;
-    /* These two are valid if count > 0.  The longest is among those that a fault caused, if there
-     * are any: an election after a repair is not what the fault's failover took. */
+    /* Valid if count > 0.  `longest` prefers failovers caused by a fault, so that an election after
+     * a repair is not reported as the fault's failover time. */
     struct failover longest, last;
     uint8_t first_leader;       /* or NODE_NONE */
-    uint8_t leader;             /* the node that was elected last, or NODE_NONE */
-    int64_t lost_us;            /* since when it cannot act as the leader */
-    int64_t fault_start_us;     /* when a fault last took it away or partitioned it */
-    int64_t fault_end_us;       /* when that fault ended; TIME_NEVER while it lasts */
-    int64_t cut_us[NODES_MAX];  /* when its link with each node was cut, while that lasts */
-    int64_t last_command_us;    /* the last command that acted on any node or link */
-    struct node_set cut;        /* the nodes with which it has no working link */
+    uint8_t leader;             /* the last elected node, or NODE_NONE */
+    int64_t lost_us;            /* since when `leader` cannot act */
+    int64_t fault_start_us;     /* start of the last fault on `leader` */
+    int64_t fault_end_us;       /* TIME_NEVER while that fault lasts */
+    int64_t cut_us[NODES_MAX];  /* when each of its currently cut links was cut */
+    int64_t last_command_us;    /* the last command that affected any node or link */
+    struct node_set cut;        /* the nodes to which `leader` has no two-way link */
     struct node_set obstructed; /* the leader, after FAULT_EFFECT_OBSTRUCT */
     bool is_shutting_down;
 };
 
-/* Before the first leader. */
 void failovers_init(struct failovers *self, bool has_many_leaders);
-/* Takes a command that the state has just applied.  failovers_update() must follow. */
+/* Handles a command already applied to the state.  Call failovers_update() afterwards. */
 void failovers_on_command(struct failovers *self, const struct state *state,
                           const struct command *command);
-/* Takes the start of a node with an empty disk. */
+/* Handles the start of a node with an empty disk. */
 void failovers_on_wipe(struct failovers *self, const struct state *state, uint8_t node,
                        int64_t t_us);
-/* From t_us on, `leaders` can act, and `serving` can also commit.  `elected` has won an election at
- * this instant, or is NODE_NONE. */
+/* Records that from t_us on, `leaders` can act and `serving` can also commit.  `elected` is the
+ * winner of an election at this instant, or NODE_NONE. */
 void failovers_update(struct failovers *self, const struct state *state, int64_t t_us,
                       struct node_set leaders, struct node_set serving, uint8_t elected);
-/* When the failover that is due began: the leader is lost, or a fault has struck it and lasts.
- * TIME_PAST: none is due. */
+/* Returns when the pending failover began, or TIME_PAST.  One is pending if the leader is lost or
+ * has an ongoing fault. */
 int64_t failovers_due_us(const struct failovers *self);

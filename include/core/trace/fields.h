@@ -1,5 +1,5 @@
-/* Tables that map the JSON fields of a trace to the members of a struct.  jsonl.c reads and writes
- * by them.  Define RECORD as the struct before using the macros, which name its members. */
+/* Tables that map the JSON fields of a trace to struct members, for jsonl.c.  Define RECORD as the
+ * struct type before using the macros. */
 #pragma once
 
 #include <stddef.h>
@@ -11,11 +11,11 @@
 
 enum field_presence {
     WHEN_ALWAYS,
-    WHEN_SET,    /* left out if it is 0, "" or NODE_NONE */
+    WHEN_SET,    /* omitted if 0, "" or NODE_NONE */
     WHEN_ACTIVE, /* only with the quorum `active` */
 };
 
-/* In the order of their JSON types: integers, bool, strings, objects, lists. */
+/* Ordered by JSON type: integers, bool, strings, objects, arrays. */
 enum field_type {
     FIELD_NUMBER,         /* from min to max */
     FIELD_VERSION,        /* SCHEMA; not stored */
@@ -29,12 +29,12 @@ enum field_type {
     FIELD_TEXT,         /* char[] */
     FIELD_COMMAND,      /* its canonical text */
     FIELD_SEED,         /* a 64-bit number in a string */
-    FIELD_OBJECT,       /* of the fields `inner`, which are members of the same struct */
-    FIELD_TYPES,        /* how many messages of each type, {"ask":12} */
+    FIELD_OBJECT,       /* `inner` fields, which are members of the same struct */
+    FIELD_TYPES,        /* message counts by type, {"ask":12} */
     FIELD_SET,          /* ["A","B"] */
-    FIELD_CHANGES,      /* of the membership, ["+B","-C"] */
-    FIELD_NODES,        /* the number of nodes, as their names */
-    FIELD_RING,         /* the nodes in their order */
+    FIELD_CHANGES,      /* membership changes, ["+B","-C"] */
+    FIELD_NODES,        /* the node count, written as a list of names */
+    FIELD_RING,         /* the nodes in ring order */
     FIELD_RULES,        /* the names of broken rules */
 };
 
@@ -43,7 +43,7 @@ struct json_field {
     enum field_type type;
     enum field_presence when;
     size_t offset, bytes; /* of the member */
-    int64_t min, max;     /* WORD: max is the number of words */
+    int64_t min, max;     /* FIELD_WORD: max is the number of names */
     const struct json_field *inner;
     const char *const *names; /* the name in the first row of a table */
     size_t row_bytes;

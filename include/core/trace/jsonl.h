@@ -1,4 +1,4 @@
-/* A trace as JSON Lines: a header, the events and a verdict, one object a line. */
+/* The JSON Lines format of a trace: a header, the events and a verdict, one object per line. */
 #pragma once
 
 #include <stdbool.h>
@@ -25,11 +25,12 @@ struct trace_line {
     struct trace_verdict verdict;
 };
 
-/* Reads a line without its newline; `header` is that of the trace, or zeroes until it is read.
- * Unknown fields are ignored.  On ERR_TRACE, `info` names the field and what was expected, and
- * *column is where the JSON is broken, or 1. */
+/* Parses one line, without its newline, ignoring unknown fields.  `header` is the trace's header,
+ * or zeroed until that is read.  On ERR_TRACE, `info` names the field and the expected value, and
+ * *column is the position of a JSON syntax error, or 1. */
 enum err jsonl_read_line(const char *line, size_t length, const struct trace_header *header,
                          struct trace_line *out, int *column, struct err_info *info);
 
-/* The JSON name of field i of a kind of event, after t_us, seq and event; NULL after the last. */
+/* Returns the JSON name of field i of an event kind, not counting t_us, seq and event; NULL after
+ * the last. */
 const char *event_field_name(const struct event_info *kind, int i);

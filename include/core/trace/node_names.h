@@ -1,7 +1,8 @@
-/* The value of --names, which says what programs call the nodes.
+/* The value of --names: the names by which programs know the nodes.
  *
- * It is "" for the letters, a first name whose number counts up ("n0", "zk-1"), or a list with
- * commas ("alpha,beta").  Nodes beyond a list keep their letters. */
+ * The value is "" for letters, a first name with a number to increment ("n0", "zk-1"), or a
+ * comma-separated list ("alpha,beta").  Nodes beyond the list keep their letters.
+ */
 #pragma once
 
 #include <stdint.h>
@@ -12,12 +13,12 @@
 #define NODE_NAME_LENGTH_MAX 22
 enum { NODE_NAMES_BYTES = NODES_MAX * (NODE_NAME_LENGTH_MAX + 2) };
 
-/* Returns what is wrong with a value that is not "", in static storage; or NULL. */
+/* Validates a non-empty value.  Returns a static error message, or NULL. */
 const char *node_names_validate(const char *names);
-/* Returns the length of a list, or 0 if it is none. */
+/* Returns the number of names in a list, or 0 if the value is not a list. */
 int node_names_list_length(const char *names);
-/* Returns the name of a node.  Any text is safe to pass. */
+/* Returns the name of a node.  `names` need not be valid. */
 struct short_text node_names_at(const char *names, uint8_t node);
-/* Adds the names of these nodes, with a separator between them. */
+/* Appends the names of `nodes`, joined by `separator`. */
 void node_names_add(const char *names, struct node_set nodes, const char *separator,
                     struct text *out);

@@ -1,7 +1,7 @@
-/* Properties: what must always hold.
+/* The properties that runs are checked against.
  *
- * To add one, add a row to PROPERTIES; checker/common_checker.c begins with an example of the
- * check. One that only some subject has is a row in the `custom_properties` of that subject.
+ * To add one, add a row to PROPERTIES; checker/common_checker.c has an example of a check.  A
+ * subject-specific property is a row in that subject's `custom_properties` instead.
  */
 #pragma once
 
@@ -10,18 +10,19 @@
 #include "core/election/quorum.h"
 #include "core/trace/subject.h"
 
-/* The traits of a property.  Most tell when it is judged in a subject that has it. */
+/* Property traits. */
 enum {
-    IS_MODEL_CHECKED = 1, /* also in the model of the built-in election, by safety_checker.c */
-    NEEDS_TERMS = 2,      /* of programs that report no term it is "not judged" */
-    NEEDS_QUORUM = 4,     /* it does not apply with `quorum none` */
-    ON_REQUEST = 8,       /* only if the run has a limit for it */
-    GUARDS_DATA = 16,     /* its violation is a loss of data, which is the worst that can happen */
-    IS_SAFETY = 32,       /* it says that leaders or data never come to harm */
-    IS_LIVENESS = 64,     /* it says that something good happens in time */
+    IS_MODEL_CHECKED = 1, /* also checked in the model of the built-in election */
+    NEEDS_TERMS = 2,      /* unchecked for programs that report no term */
+    NEEDS_QUORUM = 4,     /* does not apply with `quorum none` */
+    ON_REQUEST = 8,       /* checked only if the run sets a limit */
+    GUARDS_DATA = 16,     /* a violation means data loss, the most severe failure */
+    IS_SAFETY = 32,
+    IS_LIVENESS = 64,
 };
 
-/* code, name, title, breach, help and traits, as in struct property_info */
+/* Columns: symbol, then name, title, violation label, help and traits as in struct
+ * property_info. */
 #define PROPERTIES(X)                                                                              \
     X(ELECTION_SAFETY, "S1", "election-safety", "election safety", "term has 2 leaders",           \
       "at most one node becomes leader in a term", IS_SAFETY | IS_MODEL_CHECKED | NEEDS_TERMS)     \
@@ -61,9 +62,9 @@ enum property {
 #define X(symbol, ...) PROPERTY_##symbol,
     PROPERTIES(X)
 #undef X
-    /* Those that subjects bring are numbered from here on, in the order of the subjects. */
+    /* Subject-defined properties are numbered from here, in subject order. */
     PROPERTY_FIRST_CUSTOM,
-    PROPERTY_COUNT = PROPERTY_FIRST_CUSTOM + 9 /* the room for all; see properties_in_use() */
+    PROPERTY_COUNT = PROPERTY_FIRST_CUSTOM + 9 /* capacity; see properties_in_use() */
 };
 
 #define PROPERTY_BIT(symbol) (UINT32_C(1) << PROPERTY_##symbol)
@@ -72,21 +73,21 @@ struct event;
 struct monitor;
 
 struct property_info {
-    const char *code;  /* "S2": only for the field of a trace */
-    const char *name;  /* "single-leader": what people type, and what results have in JSON */
-    const char *title; /* "single leader": for sentences */
-    const char *violation_label; /* what a violation is called, in at most 18 columns */
+    const char *code;            /* used only in traces */
+    const char *name;            /* "single-leader": in options, scenarios and JSON results */
+    const char *title;           /* "single leader": in sentences */
+    const char *violation_label; /* at most 18 columns */
     const char *help;
-    unsigned traits; /* bits of the first enum above */
+    unsigned traits;
 
-    /* Only for a subject's own.  It follows the subject's judge at each event, and adds what
-     * violates `property`, the number of this row, to monitor->found. */
+    /* Subject-defined properties only.  Runs after the subject's checker for each event, and adds
+     * violations of `property` (this row's number) to monitor->found. */
     void (*check)(struct monitor *monitor, const struct event *event, enum property property);
 };
 
-/* Returns the number after that of the last property which this program has. */
+/* Returns the number of properties, including subject-defined ones. */
 enum property properties_in_use(void);
-/* Returns the row of a property.  That of a number which is not in use has empty words. */
+/* Returns the row of a property.  An unused number has a row of empty strings. */
 const struct property_info *property_info(enum property property);
 
 static inline const char *property_code(enum property property) {
@@ -104,15 +105,14 @@ static inline bool property_is_liveness(enum property property) {
 static inline bool property_is_safety(enum property property) {
     return (property_info(property)->traits & IS_SAFETY) != 0;
 }
-/* Is it judged only if the run has a limit for it, as the downtime limit is? */
 static inline bool property_is_on_request(enum property property) {
     return (property_info(property)->traits & ON_REQUEST) != 0;
 }
 /* Returns the property with this name, or PROPERTY_COUNT if there is none. */
 enum property property_by_name(const char *name);
-/* Is it judged in this subject?  `policy` counts only if the subject has a known quorum.  Never
- * true for one that is judged only on request. */
+/* Returns true if the property is checked for this subject.  `policy` matters only if the subject
+ * has a known quorum.  Always false for on-request properties. */
 bool property_applies(enum property property, const struct subject *subject,
                       enum quorum_policy policy);
-/* Is it among the `custom_properties` of this subject? */
+/* Returns true if the property is among the subject's `custom_properties`. */
 bool property_is_defined_by(enum property property, const struct subject *subject);

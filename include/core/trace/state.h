@@ -1,8 +1,9 @@
-/* The state of the ring: who runs, who leads, who follows whom, which links work.
+/* The cluster state derived from events: which nodes run, who leads and follows, which links work.
  *
- * The monitor of a run keeps one; looking back folds another (state_fold.h).  What changes with
- * time alone (a lease runs out) is not stored, so such questions take the time.  Copy it with `=`.
- * A program that leads without reporting a lease holds one until it reports otherwise.
+ * The monitor maintains one; viewing the past rebuilds another (state_fold.h).  Changes caused by
+ * time alone, such as lease expiry, are not stored, so those queries take the time as an argument.
+ * A state can be copied by assignment.  A program that leads without reporting a lease holds one
+ * until it reports otherwise.
  */
 #pragma once
 
@@ -28,269 +29,273 @@
 
 enum node_status {
     STATUS_DOWN,   /* killed, or not started yet */
-    STATUS_PAUSED, /* whatever its role */
+    STATUS_PAUSED, /* regardless of its role */
     STATUS_LEADER,
-    STATUS_LEASE_EXPIRED, /* its role is leader, but its lease is over */
-    STATUS_CANDIDATE,     /* it asks for votes, or its lease comes with the next event */
-    STATUS_PRE_CANDIDATE, /* a follower whose pre-vote is under way */
+    STATUS_LEASE_EXPIRED, /* its role is leader, but its lease has expired */
+    STATUS_CANDIDATE,     /* requesting votes, or its lease is in the next event */
+    STATUS_PRE_CANDIDATE, /* a follower with a pre-vote in progress */
     STATUS_FOLLOWER,
     STATUS_COUNT
 };
-const char *status_short_name(enum node_status status); /* for a narrow place: at most 9 letters */
-const char *status_name(enum node_status status); /* for a sentence: "pre-candidate" in full */
+const char *status_short_name(enum node_status status); /* at most 9 characters */
+const char *status_name(enum node_status status);       /* for sentences: "pre-candidate" */
 
-/* How a node's life ends.  Only where nodes send packets does a crash differ from a kill. */
+/* Why a node stopped.  A crash differs from a kill only for nodes that send packets. */
 enum stop_cause { STOP_EXIT, STOP_KILL, STOP_CRASH, STOP_SHUTDOWN, STOP_BY_PEER };
 
-/* A time that has not happened is TIME_PAST, a missing node NODE_NONE. */
+/* Unset times are TIME_PAST, and unset nodes NODE_NONE. */
 struct state_node {
-    bool live;                  /* started and not killed since */
-    bool started;               /* ever */
-    bool paused;                /* frozen, hung or both */
-    bool paused_by_command;     /* by `pause` */
-    bool hung;                  /* its `store` waits for a disk that hangs */
-    bool has_led;               /* it has had a lease since it last lost its role */
+    bool live;    /* started and not killed since */
+    bool started; /* at least once */
+    bool paused;  /* paused_by_command, hung or both */
+    bool paused_by_command;
+    bool hung;                  /* its `store` is blocked on a hung disk */
+    bool has_led;               /* has had a lease since it last lost its role */
     bool reports_no_leader;     /* a program that never reports a leader */
-    bool is_wiped;              /* its next life will begin with an empty disk */
-    bool started_empty;         /* this life began so, after a `wipe` */
-    bool is_restarting;         /* it shuts down, and then starts again without a `revive` */
+    bool is_wiped;              /* its next incarnation will start with an empty disk */
+    bool started_empty;         /* this incarnation started after a `wipe` */
+    bool is_restarting;         /* shutting down; will restart without a `revive` */
     enum stop_cause stop_cause; /* why it is down, or would be if it stopped now */
     enum role role;
-    char role_name[EVENT_WORD_BYTES]; /* its own word for that in this life, or "" */
-    uint32_t term;                    /* a program that has reported none: TERM_NONE */
+    char role_name[EVENT_WORD_BYTES]; /* as reported in this incarnation, or "" */
+    uint32_t term;                    /* TERM_NONE if a program has reported none */
     uint8_t voted_for;                /* in `term` */
     uint8_t follows; /* the leader it last acknowledged; see state_accepted_leader() */
     uint32_t follows_term;
-    bool follows_winner;      /* `follows` has led at some time since this node acknowledged it */
-    int64_t vote_until_us;    /* until then it votes only for `voted_for` */
-    int64_t released_us;      /* when a resignation ended that vote early */
-    int64_t heartbeat_us;     /* the last heartbeat it got, or sent as the leader */
-    int64_t lease_until_us;   /* the end of its lease */
-    int64_t leading_since_us; /* since when it has had a lease without a break */
-    int64_t lease_granted_us; /* when that was granted or renewed */
-    uint32_t lease_term;      /* its fencing token */
-    struct node_set votes;    /* of that lease */
-    int64_t pre_vote_us;      /* when its current pre-vote began */
-    struct node_set awaited_replies; /* who may still answer it; itself if it goes round the ring */
-    struct node_set collected_votes; /* who has voted on its last direct message, itself too */
-    uint8_t last_sender;             /* a program: the sender of the last message it got */
-    int64_t last_received_us;        /* when that arrived */
-    int64_t last_attempt_us; /* its last pre-vote or giving way, since it last voted for another */
-    bool stepped_down;       /* it stepped down: last_attempt_us makes it wait out its own vote */
-    bool resigned;           /* with no pre-vote or vote since: it gives way to every node */
-    int64_t heartbeat_sent_us; /* when it sent its last heartbeat */
-    int64_t changed_us;        /* its last start, stop, pause, resume or change of role */
-    int64_t revived_us;        /* its last start, unless that was the common one */
-    int64_t drifted_us;        /* the last change of its clock's rate */
-    uint64_t rejected_writes;  /* writes */
+    bool follows_winner;   /* `follows` has led since this node acknowledged it */
+    int64_t vote_until_us; /* until then, votes only for `voted_for` */
+    int64_t released_us;   /* when a resignation ended that vote early */
+    int64_t heartbeat_us;  /* last heartbeat received, or sent as leader */
+    int64_t lease_until_us;
+    int64_t leading_since_us;        /* start of its uninterrupted leases */
+    int64_t lease_granted_us;        /* last grant or renewal */
+    uint32_t lease_term;             /* its fencing token */
+    struct node_set votes;           /* of that lease */
+    int64_t pre_vote_us;             /* when its current pre-vote began */
+    struct node_set awaited_replies; /* to that pre-vote; itself for a pre-vote on the ring */
+    struct node_set collected_votes; /* for its last direct message, including its own */
+    uint8_t last_sender;             /* programs only */
+    int64_t last_received_us;
+    int64_t last_attempt_us; /* last pre-vote or yield since it last voted for another */
+    bool stepped_down;       /* last_attempt_us makes it wait for its own vote to expire */
+    bool resigned;           /* yields to every node until its next pre-vote or vote */
+    int64_t heartbeat_sent_us;
+    int64_t changed_us; /* its last start, stop, pause, resume or change of role */
+    int64_t revived_us; /* its last restart */
+    int64_t drifted_us; /* the last change of its clock's rate */
+    uint64_t rejected_writes;
 };
 
-/* A message on its way. */
+/* A message in flight. */
 struct state_message {
     uint64_t id;
-    uint64_t number; /* of its SEND among all events, from 0 */
+    uint64_t number; /* 0-based index of its EVENT_SEND */
     uint8_t from, to, origin;
     enum message_kind message;
     bool routine, direct;
     struct node_set votes;
     int64_t sent_us, due_us;
-    int64_t origin_sent_us;      /* of a heartbeat: when it left its origin */
-    char type[EVENT_WORD_BYTES]; /* a program's type of message, or "" */
+    int64_t origin_sent_us;      /* heartbeats only */
+    char type[EVENT_WORD_BYTES]; /* a program's message type, or "" */
 };
-/* The message of a SEND that has this number in its run; without due_us. */
+/* Returns the message of the EVENT_SEND with this index, without due_us. */
 struct state_message state_message_from_event(const struct event *event, uint64_t number);
 
 enum {
-    STATE_IN_FLIGHT_MAX = 256, /* beyond that, the oldest are forgotten */
+    STATE_IN_FLIGHT_MAX = 256, /* beyond this, the oldest are discarded */
 #define X(symbol, word, shape, ...) +((shape) == SHAPE_DURATION || (shape) == SHAPE_PERCENT)
     STATE_LINK_FAULTS = COMMANDS(X)
 #undef X
 };
 
 struct state {
-    const struct subject *subject; /* these are from the header */
+    const struct subject *subject; /* this and the next four come from the header */
     bool has_many_leaders;         /* see trace/leaders.h */
-    bool responds_synchronously;   /* a program answers each input before it gets the next */
-    bool forwards_resign;          /* `resign` is passed on to a program, which does as it likes */
+    bool responds_synchronously;   /* a program responds to each input before it gets the next */
+    bool forwards_resign;          /* `resign` is sent to the program, which may ignore it */
     struct elect_config elect;
-    bool has_new_timers;     /* elect.timers are no longer those of the header */
+    bool has_new_timers;     /* elect.timers differ from the header's */
     int64_t wait_timeout_us; /* see header_wait_timeout_us() */
-    uint64_t events;         /* folded so far */
+    uint64_t events;         /* applied so far */
     int64_t now_us;          /* of the last event */
-    int64_t ready_us;     /* when the run proper began; TIME_NEVER: the cluster is still starting */
-    int64_t separated_us; /* of a NOTE_SEPARATED, after which nothing is measured; or TIME_NEVER */
-    struct availability availability; /* summed up to its since_us; see state_availability() */
+    int64_t ready_us;        /* when startup ended; TIME_NEVER while starting */
+    int64_t separated_us;    /* time of NOTE_SEPARATED, which ends measurement; or TIME_NEVER */
+    struct availability availability; /* up to its since_us; see state_availability() */
     struct state_node node[NODES_MAX];
     struct cuts cuts;
     int64_t delay_us[NODES_MAX][NODES_MAX]; /* [from][to], set by `delay` */
-    int64_t other_faults[STATE_LINK_FAULTS - 1][NODES_MAX][NODES_MAX]; /* by `loss` and its like */
-    uint32_t link_faults; /* bit i: enum command_kind i has left a fault on some link */
+    /* `loss`, `duplicate`, `reorder`. */
+    int64_t other_faults[STATE_LINK_FAULTS - 1][NODES_MAX][NODES_MAX];
+    uint32_t link_faults; /* bit i: some link has a fault of enum command_kind i */
     int32_t drift_ppm[NODES_MAX];
-    int64_t clock_offset_us[NODES_MAX];     /* each wall clock is so far ahead, by `clock` */
-    struct node_set hung_disks, full_disks; /* a kill does not free a disk */
-    /* What faults of the subject's own have left behind; its fold() sets them. */
-    struct node_set obstructed;                 /* some of their traffic is stopped, until `heal` */
-    struct node_set partly_down, partly_paused; /* they run, yet need `revive` or `resume` */
+    int64_t clock_offset_us[NODES_MAX];     /* wall clock offsets, set by `clock` */
+    struct node_set hung_disks, full_disks; /* these survive a kill */
+    /* Effects of subject-defined faults; set by subject_trace.fold. */
+    struct node_set obstructed;                 /* some of their traffic is blocked, until `heal` */
+    struct node_set partly_down, partly_paused; /* running, but need `revive` or `resume` */
     struct node_set members, joining, leaving;  /* the membership, and queued changes */
     uint32_t version;
-    struct voters voters; /* what the nodes say about them; see state_voters() */
-    bool minority_elects; /* a program has won an election on a side without a majority */
+    struct voters voters; /* as reported by the nodes; see state_voters() */
+    bool minority_elects; /* a program won an election without a reachable majority */
     uint64_t elections;
     int64_t disturbed_us;                      /* the last command, start, or loss of a leader */
-    uint64_t rejected_writes;                  /* writes at the shared resource */
-    uint64_t violation_counts[PROPERTY_COUNT]; /* violations, including expected ones */
+    uint64_t rejected_writes;                  /* at the shared resource */
+    uint64_t violation_counts[PROPERTY_COUNT]; /* including expected violations */
     struct busy busy;
     PRIVATE_STORAGE(45 * 1024);
-    /* For a state that only judges read.  It then has no flights, nor what messages tell of a
-     * node: asked, answers, heard, last_received_us, heartbeat_us, left_us, pre_vote_us,
-     * last_attempt_us and stepped_down. */
+    /* Set if only checkers read the state.  Skips tracking messages in flight and the node fields
+     * derived from them: awaited_replies, collected_votes, last_sender, last_received_us,
+     * heartbeat_us, heartbeat_sent_us, pre_vote_us, last_attempt_us and stepped_down. */
     bool skips_messages;
     int in_flight_count;
     struct state_message in_flight[STATE_IN_FLIGHT_MAX];
 };
 
-/* Has the cluster started?  Always true for a subject that needs no time to start. */
+/* Returns true once the cluster has started; always true for a subject without a startup phase. */
 static inline bool state_is_ready(const struct state *self) {
     return self->ready_us != TIME_NEVER;
 }
 
-/* NULL: no message with this id is on its way. */
+/* Returns the message in flight with this ID, or NULL. */
 const struct state_message *state_message(const struct state *self, uint64_t id);
 
 /* ---- one node ---- */
 
-/* Sums up a node in one status.  Requires node < the number of nodes.  Being down or paused hides
- * its role. */
+/* Returns a node's status.  Being down or paused takes precedence over its role.  The node must
+ * exist. */
 enum node_status state_status(const struct state *self, uint8_t node, int64_t now_us);
-/* It is alive (paused or not), its role is leader and its lease runs. */
+/* Returns true if the node is alive (even if paused), has the leader role and holds a valid
+ * lease. */
 static inline bool state_is_leader(const struct state *self, uint8_t node, int64_t now_us) {
     const struct state_node *n = &self->node[node];
     return n->live && n->role == ROLE_LEADER && now_us < n->lease_until_us;
 }
-/* Its last lease was over when it was reported: a program has said that it holds none. */
+/* Returns true if a program reported a lease that had already expired, meaning that it holds
+ * none. */
 static inline bool state_denies_lease(const struct state_node *node) {
     return node->has_led && node->lease_until_us <= node->lease_granted_us;
 }
-/* Its role is leader, and its lease comes with the next event. */
+/* Returns true if the node has the leader role and its lease is in the next event. */
 bool state_lease_pending(const struct state *self, uint8_t node);
-/* Itself if it leads, or the leader it follows while its vote runs, or NODE_NONE. */
+/* Returns the node itself if it leads, the leader that it follows while its vote is valid, or
+ * NODE_NONE. */
 uint8_t state_accepted_leader(const struct state *self, uint8_t node, int64_t now_us);
-/* Of whom a follower says that it is the leader, or NODE_NONE: the node that it acknowledges, once
- * that one has said so itself.  Until then it only votes for that node, or follows it. */
+/* Returns the leader that a follower announces, or NODE_NONE.  This is state_accepted_leader(), but
+ * only once that node has actually led. */
 uint8_t state_named_leader(const struct state *self, uint8_t node, int64_t now_us);
-/* Returns the nodes that would accept a write of this leader: those that are awake, have a working
- * link with it and know no later term.  The leader is one of them if it is awake. */
+/* Returns the nodes that would accept a write from `leader`: running, linked to it both ways, and
+ * not in a later term.  Includes the leader if it is running. */
 struct node_set state_supporters(const struct state *self, uint8_t leader);
-/* The nodes whose next start will find an empty disk. */
+/* Returns the nodes that will next start with an empty disk. */
 struct node_set state_wiped(const struct state *self);
-/* Can this leader commit a write?  A program with a term and no lease is assumed to need a majority
- * of backers, as in Raft.  That assumption is dropped where the program is seen not to count
- * majorities: a minority has elected a leader, or two nodes lead in one term. */
+/* Returns true if this leader can commit a write.  A program with a term and no lease is assumed to
+ * need a majority of supporters, as in Raft.  The assumption is dropped if a minority has elected a
+ * leader or two nodes lead in one term. */
 bool state_can_commit(const struct state *self, uint8_t leader);
-/* Is the rate of its clock within the drift that the timers allow for? */
+/* Returns true if the node's clock rate is within the drift bound of the timers. */
 bool state_drift_is_allowed(const struct state *self, uint8_t node);
-/* Has the ring failed the node, so that its next pre-vote will ask the others directly? */
+/* Returns true if the node's next pre-vote will be broadcast, because one has failed on the
+ * ring. */
 bool state_pre_votes_directly(const struct state *self, uint8_t node);
-/* When a follower will start a pre-vote if nothing happens; TIME_NEVER for programs. */
+/* Returns when a follower will start a pre-vote if nothing happens; TIME_NEVER for programs. */
 int64_t state_next_pre_vote_us(const struct state *self, uint8_t node);
-/* The nodes that have voted for it in its term, itself included. */
+/* Returns the nodes that have voted for `node` in its term, including itself. */
 struct node_set state_votes_for(const struct state *self, uint8_t node);
-/* For a direct answer on its way back to the node that asked, returns the votes that this node has
- * collected so far, to which the answer will be added.  Returns the empty set for any other
- * message, and for an answer that is out of date: to a pre-vote that is over, or to an older
+/* For a direct reply in flight, returns the votes that its receiver has collected so far.  Returns
+ * the empty set for other messages, and for a reply to a finished pre-vote or an older
  * heartbeat. */
 struct node_set state_collected_votes(const struct state *self, const struct state_message *flight);
 
 /* ---- all nodes ---- */
 
-/* The nodes that run, paused or not. */
+/* Returns the nodes that are up, including paused ones. */
 struct node_set state_live(const struct state *self);
-/* The nodes that do not run. */
 struct node_set state_down(const struct state *self);
-/* The nodes that run and are not paused. */
+/* Returns the nodes that are up and not paused. */
 struct node_set state_running(const struct state *self);
-/* The nodes that are down, wholly or in part: those for which `revive` has work. */
+/* Returns the nodes that are wholly or partly down. */
 struct node_set state_revivable(const struct state *self);
-/* The nodes that a command has paused, wholly or in part: likewise for `resume`. */
+/* Returns the nodes that a command has wholly or partly paused. */
 struct node_set state_resumable(const struct state *self);
-/* The live nodes whose role is leader, whether or not their lease runs. */
+/* Returns the live nodes with the leader role, even if their lease has expired. */
 struct node_set state_claimants(const struct state *self);
-/* The nodes for which state_is_leader() holds. */
+/* Returns the nodes for which state_is_leader() holds. */
 struct node_set state_leaders(const struct state *self, int64_t now_us);
-/* Those of them that are not paused. */
+/* Like state_leaders(), but excludes paused nodes. */
 struct node_set state_running_leaders(const struct state *self, int64_t now_us);
-/* The nodes whose role is leader although their lease is over. */
+/* Returns the nodes with the leader role whose lease has expired. */
 struct node_set state_expired_leaders(const struct state *self, int64_t now_us);
-/* Awake programs that never report a leader, and neither lead nor are candidates. */
+/* Returns the running programs that never report a leader and are neither leader nor candidate. */
 struct node_set state_non_reporting(const struct state *self, int64_t now_us);
-/* Are these more leaders than the cluster may have?  Primaries are only if some that are awake have
- * no path between them. */
+/* Returns true if these are more leaders than the cluster may have.  Multiple primaries conflict
+ * only if running ones are partitioned from each other. */
 bool state_leaders_conflict(const struct state *self, struct node_set leaders);
-/* Is `one` the node `leader`, or a primary that leads together with it?  It may be NODE_NONE. */
+/* Returns true if `one` is `leader`, or a primary on the same side.  Either may be NODE_NONE. */
 bool state_leads_with(const struct state *self, uint8_t one, uint8_t leader);
-/* What `leader` means in a statement: the highest term, then the first name; or NODE_NONE.  Of many
- * primaries it is the first that is awake, on the side with most votes if one is there. */
+/* Returns the node that the selector `leader` stands for, or NODE_NONE: the leader with the highest
+ * term, then the lowest ID.  Among multiple primaries it is the first running one, preferably on
+ * the side with the most votes. */
 uint8_t state_leader(const struct state *self, int64_t now_us);
-/* The nodes of the set that have to know the leader: those that can lead, and any that claims to,
- * and witnesses that name one.  If the set has none of them, all of it is meant. */
+/* Returns the nodes of `among` that must know the leader: those that can lead or claim to, and
+ * voters that name a leader.  If there are none, returns `among`. */
 struct node_set state_must_know_leader(const struct state *self, struct node_set among);
-/* The leader that all awake nodes of the set acknowledge; NODE_NONE if there is none, or none is
- * awake.  Silent programs are taken to agree from state_announced_us() on.  Only
- * state_must_know_leader() are asked. */
+/* Returns the leader that all running nodes of state_must_know_leader() accept, or NODE_NONE.
+ * Programs that never report a leader are assumed to agree from state_announced_us() on. */
 uint8_t state_agreed_leader(const struct state *self, struct node_set among, int64_t now_us);
-/* How long news is assumed to take until every node that can get it has. */
+/* Returns the assumed time for information to reach every reachable node. */
 int64_t state_propagation_us(const struct state *self);
-/* By then every node that can hear of this leader has. */
+/* Returns when every reachable node is assumed to know this leader. */
 int64_t state_announced_us(const struct state *self, uint8_t leader);
-/* The next instant at which time alone changes an answer, or TIME_NEVER. */
+/* Returns the next time at which a query result changes without an event, or TIME_NEVER. */
 int64_t state_next_change(const struct state *self, int64_t now_us);
 
 /* ---- quorums and links ---- */
 
-/* The nodes whose votes count now: the membership, those that the nodes have named
- * (trace/voters.h), or else all.  Whatever counts the votes or majorities of a run asks here, not
- * for the number of nodes. */
+/* Returns the nodes whose votes count: the membership, the voters that the nodes report
+ * (trace/voters.h), or else all nodes.  Always use this, not the node count, to compute a
+ * majority. */
 struct node_set state_voters(const struct state *self);
-/* The nodes that can lead: no witnesses, learners and the like.  In the built-in election: all. */
+/* Returns the nodes that can lead, which excludes witnesses and learners. */
 struct node_set state_electable(const struct state *self);
-/* The nodes that vote or can lead.  The rest, such as learners, have no part in an election. */
+/* Returns the nodes that vote or can lead. */
 struct node_set state_participants(const struct state *self);
-/* Without a known quorum: do the nodes that are awake and reach each other owe a leader? */
+/* For a subject without a known quorum, returns true if the running, connected nodes must be able
+ * to elect a leader. */
 bool state_can_elect(const struct state *self);
-/* How many of these nodes are voters. */
+/* Returns how many of these nodes are voters. */
 uint8_t state_votes(const struct state *self, struct node_set votes);
-/* Are more than half of the voters among these nodes?  This is what a subject without a known
- * quorum is assumed to need. */
+/* Returns true if `nodes` includes more than half of the voters.  This is the assumed quorum of a
+ * subject without a known one. */
 bool state_is_majority(const struct state *self, struct node_set nodes);
-/* How many votes a leader needs now, by the run's quorum policy. */
+/* Returns the current quorum size under the run's quorum policy. */
 uint8_t state_quorum_size(const struct state *self);
-/* Are these votes enough for a leader now, by the run's quorum policy? */
+/* Returns true if `votes` is a quorum under the run's quorum policy. */
 bool state_is_quorum(const struct state *self, struct node_set votes);
-/* Does the link from `from` to `to` work?  A node always reaches itself. */
+/* Returns true if the link from `from` to `to` works.  A node always reaches itself. */
 static inline bool state_reaches(const struct state *self, uint8_t from, uint8_t to) {
     return cuts_reach(&self->cuts, from, to);
 }
-/* The nodes whose disk takes no new data: it hangs or is full. */
+/* Returns the nodes whose disk hangs or is full. */
 static inline struct node_set state_stuck_disks(const struct state *self) {
     return set_union(self->hung_disks, self->full_disks);
 }
-/* Is a link cut or a node obstructed? */
+/* Returns true if a link is cut or a node is obstructed. */
 static inline bool state_needs_heal(const struct state *self) {
     return cuts_any(&self->cuts) || !set_is_empty(self->obstructed);
 }
-/* The node and the awake nodes connected to it by a path of links that work both ways. */
+/* Returns the connected component of `node`, over running nodes and two-way links. */
 struct node_set state_component(const struct state *self, uint8_t node);
-/* The component of awake nodes with the most votes, and of several the largest. */
+/* Returns the component of running nodes with the most votes; on a tie, the largest. */
 struct node_set state_connected(const struct state *self);
-/* Is there no path between any two of these nodes, if only `relays` pass things on? */
+/* Returns true if no two of `nodes` are connected by a path through `relays`. */
 bool state_are_partitioned(const struct state *self, struct node_set nodes, struct node_set relays);
-/* Are the connected nodes no quorum now, but will be one as soon as the membership has caught up
- * with the kills and revivals?  That happens only under the quorum `active`. */
+/* Returns true if the connected nodes are not a quorum yet, but will be once the queued membership
+ * changes are applied.  Only possible under the quorum `active`. */
 bool state_quorum_is_pending(const struct state *self);
-/* Is a node that leads among its component? */
+/* Returns true if the node's component contains a leader. */
 bool state_reaches_leader(const struct state *self, uint8_t node, int64_t now_us);
-/* Is the node's component a quorum? */
+/* Returns true if the node's component is a quorum. */
 bool state_reaches_quorum(const struct state *self, uint8_t node);
-/* Is a leader owed even though the cuts form no clean groups?  It is if all links within some awake
- * quorum work, and a lease outlasts the loss of a heartbeat, which such cuts will cause. */
+/* Returns true if a leader is required despite a partial partition: some running quorum is fully
+ * connected, and a lease survives the lost heartbeat that such cuts cause. */
 bool state_has_connected_quorum(const struct state *self);

@@ -7,10 +7,10 @@
 #include "core/trace/command.h"
 #include "core/trace/state.h"
 
-/* Applies a command to the cuts, disks, clock rates and link faults.  Kills, pauses and the like
- * change the state only through the events that they lead to. */
+/* Applies a command to the cuts, disks, clocks and link faults.  Kills and pauses change the state
+ * only through the events that they cause. */
 void state_apply_command(struct state *self, const struct command *command);
-/* Is the command's effect already in place?  False if the state cannot show it. */
+/* Returns true if the command's effect is already in place; false if the state cannot show it. */
 bool state_reflects(const struct state *self, const struct command *command);
-/* Does the link work, and neither lose nor reorder messages? */
+/* Returns true if the link works and neither loses nor reorders messages. */
 bool state_is_reliable(const struct state *self, uint8_t from, uint8_t to);

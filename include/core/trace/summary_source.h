@@ -1,7 +1,7 @@
-/* What downtime, split brain and lost writes are measured by.
+/* The source of the downtime, split brain and lost write measurements.
  *
- * Usually that is the roles of the nodes.  A subject that sees what its leaders really do brings a
- * source of its own; see trace/subject_trace.h.
+ * The default source is the nodes' roles.  A subject that observes what its leaders actually do
+ * provides its own; see trace/subject_trace.h.
  */
 #pragma once
 
@@ -15,37 +15,38 @@
 
 struct writer;
 
-/* Receives stretches of time: pauses, which are downtime, and those of a split brain. */
+/* Receives intervals of downtime or split brain. */
 struct interval_listener {
     void (*on_interval)(void *context, bool is_downtime, int64_t from_us, int64_t until_us);
     void *context;
 };
 
 struct summary_source {
-    /* Completes a summary that has the failovers and the leadership, even LEADERSHIP_NEVER. */
+    /* Completes a summary whose failovers and leadership are set; also called for
+     * LEADERSHIP_NEVER. */
     void (*measure)(struct summary *self, const struct state *state, int64_t now_us);
-    /* Answers summary_split_brain_at(). */
+    /* Implements summary_split_brain_at(). */
     struct node_set (*split_brain_at)(const struct state *state, int64_t now_us);
-    /* Calls summary_intervals_add() for what has become certain since the last call, or at the end
-     * of the run for all that is left. */
+    /* Calls summary_intervals_add() for the intervals that have become final since the last call,
+     * or for all remaining ones if is_end is set. */
     void (*collect_intervals)(struct summary_intervals *self, const struct state *state,
                               int64_t now_us, bool is_end);
 
-    /* ---- optional; the first two are for a source that state_availability() does not show ---- */
+    /* ---- optional; the first two are for measurements that state_availability() omits ---- */
 
-    /* Returns the longest outage since from_us.  It may yet grow in hindsight. */
+    /* Returns the longest outage since from_us.  Later events may still extend it. */
     struct outage (*longest_outage)(const struct state *state, int64_t from_us, int64_t now_us);
-    /* Tells the stretches that the state still knows. */
+    /* Reports the intervals that the state still records. */
     void (*list_intervals)(const struct state *state, int64_t now_us,
                            const struct interval_listener *listener);
-    /* Writes summary->own as members of the JSON object that holds the summary. */
+    /* Writes summary->private_data as members of the summary's JSON object. */
     void (*write_json)(struct writer *out, const struct summary *summary);
-    /* Answers summary_of_store(). */
+    /* Implements summary_of_store(). */
     bool (*measure_store)(const struct state *state, int64_t now_us, struct summary *out);
 };
 
-/* Returns the source of this run's numbers; never NULL. */
+/* Returns the source of this run's metrics; never NULL. */
 const struct summary_source *summary_source_of(const struct state *state);
 
-/* Fills in the downtime and the split brain as the availability has them. */
+/* Copies the downtime and split brain from `availability`. */
 void summary_set_availability(struct summary *self, const struct availability *availability);

@@ -1,10 +1,10 @@
-/* Which faults a program is meant to survive.  It says in its `init_ok` how it differs from most
- * elections, and `test` gives it no others. */
+/* The faults that a program is designed to survive.  It declares deviations from the default in its
+ * `init_ok`, and `test` injects no other faults. */
 #pragma once
 
 #include <stdint.h>
 
-/* symbol, its word in `survives`, what it is */
+/* Columns: symbol, name in `survives`, description. */
 #define SURVIVABLE_FAULTS(X)                                                                       \
     X(WIPE, "wipe", "a lost disk")                                                                 \
     X(CLOCK_STEP, "clock-step", "a wall clock that jumps")                                         \
@@ -19,7 +19,7 @@
     X(DRIFT, "drift", "clock drift")                                                               \
     X(SLOW_DISK, "slow-disk", "a slow disk")
 
-/* Before a word, this waives its fault. */
+/* A name with this prefix waives the fault. */
 #define SURVIVES_NO "no-"
 
 enum survivable_fault {
@@ -33,16 +33,16 @@ extern const struct survivable_info {
     const char *name, *description;
 } survivable_info[SURVIVES_COUNT];
 
-/* A set of them has a bit for each. */
+/* The bit of a fault in a fault set. */
 #define SURVIVES(symbol) (1u << SURVIVES_##symbol)
 #define SURVIVES_IF_CLAIMED (SURVIVES(WIPE) | SURVIVES(CLOCK_STEP) | SURVIVES(DISK_FAILURE))
 
-/* The two sets that a program has named.  All zero: it has said nothing. */
+/* The fault sets that a program has declared; all zero if it has declared nothing. */
 struct fault_tolerance {
     uint16_t claimed, waived;
 };
 
-/* Returns the set of faults that it is not to get. */
+/* Returns the faults that must not be injected. */
 static inline unsigned fault_tolerance_exemptions(struct fault_tolerance self) {
     return self.waived | (SURVIVES_IF_CLAIMED & ~(unsigned)self.claimed);
 }

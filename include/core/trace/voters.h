@@ -1,11 +1,11 @@
-/* Who votes and who can lead, where the nodes say so.
+/* Tracks which nodes vote and which can lead.
  *
- * There are three sources.  The setting `voters` is the list with which a run begins.  A node may
- * report the list that it goes by, its view.  Where there is no list at all, the nodes' roles
- * decide: a `learner` has no vote.  Without any of these, every node votes and can lead.
+ * There are three sources.  The setting `voters` is the initial list.  A node may report the list
+ * that it uses, its view.  If there is no list, the roles decide: a `learner` has no vote.  By
+ * default every node votes and can lead.
  *
- * Views differ during a change, and a wrong program may have one that nobody shares.  So a view
- * takes the place of the list that counts only when it has been agreed on: see voters_try_adopt().
+ * Views differ during a change, and a buggy program may have a view that no other node shares.  A
+ * view therefore replaces the effective list only once it is agreed on; see voters_try_adopt().
  */
 #pragma once
 
@@ -15,74 +15,74 @@
 #include "core/base/node.h"
 #include "core/trace/kinds.h"
 
-#define ROLE_NAME_STORE_LEADER "store-leader" /* of a store that has several nodes */
+#define ROLE_NAME_STORE_LEADER "store-leader" /* in a store with several nodes */
 
-/* What a node's word for its role says about its part in elections.  The words are those of the
- * node protocol (assets/manual/nodes.md). */
+/* A node's part in elections, derived from its role name (assets/manual/nodes.md). */
 enum voter_status {
-    VOTER_STATUS_FULL,      /* it votes and can lead */
-    VOTER_STATUS_WITNESS,   /* it votes and never leads */
-    VOTER_STATUS_STORE,     /* it never leads, and the stores alone decide who does */
-    VOTER_STATUS_NON_VOTER, /* it does neither: a learner, a monitor, a removed member */
+    VOTER_STATUS_FULL,      /* votes and can lead */
+    VOTER_STATUS_WITNESS,   /* votes, but never leads */
+    VOTER_STATUS_STORE,     /* never leads; the stores alone elect the leader */
+    VOTER_STATUS_NON_VOTER, /* neither: a learner, monitor or removed member */
     VOTER_STATUS_COUNT
 };
 
-/* Returns the standing of a node that had `before` and now reports this role.  A member that is
- * starting or does not answer keeps what it had. */
+/* Returns a node's status after it reports `role`.  A starting or unresponsive node keeps the
+ * status `before`. */
 enum voter_status voter_status_from_role(enum voter_status before, const char *role);
 
-/* The voters as one node sees them.  Without `voters` it has no view. */
+/* The voters as one node sees them.  An empty `voters` means no view. */
 struct voter_view {
     struct node_set voters;
-    struct node_set next; /* joint consensus: it needs a majority of these, too; else empty */
+    struct node_set next; /* the second list of a joint consensus, or empty */
 };
 
 static inline bool voter_view_equal(struct voter_view a, struct voter_view b) {
     return set_equal(a.voters, b.voters) && set_equal(a.next, b.next);
 }
 
-/* Copy it with `=`.  What a node has reported outlasts its death. */
+/* Can be copied by assignment.  A node's reports remain valid while it is down. */
 struct voters {
     uint8_t nodes;
-    struct node_set initial;  /* the setting; empty: there is none */
-    struct node_set list;     /* the list that counts; empty: there is none, so the roles decide */
-    struct node_set outdated; /* the nodes whose view has been replaced since they reported it */
+    struct node_set initial;  /* the setting, or empty */
+    struct node_set list;     /* the effective list; if empty, the roles decide */
+    struct node_set outdated; /* the nodes whose view has been superseded */
     struct voter_view view[NODES_MAX];
     struct kinds kinds;
-    struct node_set by_status[VOTER_STATUS_COUNT]; /* each node is in one of these */
+    struct node_set by_status[VOTER_STATUS_COUNT]; /* each node is in exactly one */
 };
 
-/* Nobody has reported anything.  `initial` is the setting, or empty. */
+/* Initializes the voters.  `initial` is the setting, or empty. */
 void voters_init(struct voters *self, uint8_t nodes, struct node_set initial);
-/* Takes in the nodes' kinds, before any role.  Each counts as the role of that name, and a proxy
- * has no vote.  No role that such a node reports later makes it one that can lead. */
+/* Sets the nodes' kinds; call it before any role is set.  A kind counts as the role of the same
+ * name, and a proxy has no vote.  No later role makes a non-member electable. */
 void voters_set_kinds(struct voters *self, const struct kinds *kinds);
-/* Takes in a node's word for its role.  This and the next two require node < nodes. */
+/* Records a reported role.  This and the next two functions require node < nodes. */
 void voters_set_role(struct voters *self, uint8_t node, const char *role);
-/* Takes in a node's view.  While the cluster `is_forming`, before it has had a leader, there is no
- * list to protect: the setting counts, or else the view that most nodes have. */
+/* Records a node's view.  While the cluster is forming, before its first leader, the effective list
+ * is the setting or else the most common view. */
 void voters_set_view(struct voters *self, uint8_t node, struct voter_view view, bool is_forming);
-/* Makes the node's view the list that counts, if those who share it are a majority of it, and the
- * other voters are no majority of the present list.  Of `supporters`, the nodes that take its word
- * as the leader, those without a view are taken to share it. */
+/* Makes the node's view the effective list if the nodes that share it are a majority of it, and the
+ * other voters are not a majority of the current list.  `supporters` of the node as leader are
+ * assumed to share its view if they have none. */
 void voters_try_adopt(struct voters *self, uint8_t node, struct node_set supporters);
 
-/* Does a list or a role decide who votes?  If not, all nodes vote and can lead. */
+/* Returns true if a list or a role determines the voters.  Otherwise all nodes vote and can
+ * lead. */
 bool voters_are_specified(const struct voters *self);
-/* The nodes whose votes count.  Never empty. */
+/* Returns the nodes whose votes count; never empty. */
 struct node_set voters_current(const struct voters *self);
-/* The nodes that can lead: the voters whose role allows it.  Where only witnesses or stores vote,
- * they choose among the other nodes. */
+/* Returns the voters that can lead.  If only witnesses or stores vote, returns the other nodes,
+ * among which they choose. */
 struct node_set voters_electable(const struct voters *self);
-/* The nodes that go by a view which does not count yet. */
+/* Returns the nodes whose view has not been adopted yet. */
 struct node_set voters_proposers(const struct voters *self);
-/* The list by which `node` counts these votes: its view, or without one the voters.  In a joint
- * consensus it is the new list if they are a majority of the old one. */
+/* Returns the list against which `node` counts `votes`: its view, or else the current voters.  In a
+ * joint consensus, returns the new list if `votes` is a majority of the old one. */
 struct node_set voters_counted_by(const struct voters *self, uint8_t node, struct node_set votes);
-/* Are these a majority in the eyes of `node`: by its view, or without one by the voters? */
+/* Returns true if `votes` is a majority according to voters_counted_by(). */
 bool voters_satisfy(const struct voters *self, uint8_t node, struct node_set votes);
-/* Do some of `running` owe a leader?  They all reach each other both ways, one of them can lead,
- * and they are a majority of the voters, and of each view among them that does not count yet.
- * blocked[from]: whom that node does not reach. */
+/* Returns true if some subset of `running` must be able to elect a leader: it is fully connected,
+ * includes an electable node, and is a majority of the voters and of each pending view in it.
+ * blocked[i] holds the nodes that node i cannot reach. */
 bool voters_can_elect(const struct voters *self, struct node_set running,
                       const struct node_set blocked[]);

@@ -1,8 +1,9 @@
-/* The search: breadth first, level by level, on several threads.
+/* Parallel breadth-first search of a state space.
  *
- * No violation is nearer to a start state than the one it finds.  States are byte strings, and
- * only their 64-bit fingerprints are kept.  With more than one job, runs may differ in which of
- * several shortest paths they find. */
+ * The violation found has minimal depth.  States are byte strings, of which only 64-bit
+ * fingerprints are stored, as in TLC.  With more than one job, runs may find different shortest
+ * paths.
+ */
 #pragma once
 
 #include <stdbool.h>
@@ -16,14 +17,14 @@ enum search_limit { LIMIT_NONE, LIMIT_STATES, LIMIT_MEMORY, LIMIT_INTERRUPT };
 
 struct search_stats {
     uint64_t states, transitions;
-    uint64_t liveness_checked;  /* states that have been judged for liveness */
-    uint64_t beyond_term_bound; /* moves not followed because a term got too high */
+    uint64_t liveness_checked;  /* states checked for liveness */
+    uint64_t beyond_term_bound; /* transitions skipped because of the term bound */
     uint64_t overflows;         /* messages that did not fit into a state */
-    uint32_t depth;             /* of the last level begun: all paths so long have been judged */
+    uint32_t depth;             /* all paths of this length have been checked */
     size_t bytes;               /* peak memory */
-    enum search_limit limit;    /* what ended the search early */
-    uint32_t violation_rank;    /* the best rank that the model reported, or 0 */
-    uint32_t violating_state;   /* the number of the state that has the violating move */
+    enum search_limit limit;    /* the limit that stopped the search */
+    uint32_t violation_rank;    /* the lowest rank that the model reported, or 0 */
+    uint32_t violating_state;   /* number of the state with the violating transition */
 };
 
 struct search_limits {
@@ -40,21 +41,21 @@ static inline bool search_is_interrupted(const struct search_limits *limits) {
 
 /* One transition. */
 struct successor {
-    uint16_t bytes; /* of the new state; 0: the move is counted but not followed */
+    uint16_t bytes; /* size of the new state; 0: count the transition but do not explore it */
     bool is_fault;  /* this and the next three are for harness/model_checker/search_liveness.c */
     uint8_t ticks, flags, bound_ticks;
     uint32_t parent; /* this and the next are set by the search */
     uint64_t fingerprint;
 };
 
-/* A model appends to this: it writes a state at states + used, then calls successors_add(). */
+/* Output buffer of a model, which writes a state at states + used and then calls
+ * successors_add(). */
 struct successors {
     struct successor *next;
     uint8_t *states; /* back to back */
     size_t count, used;
     uint64_t beyond_term_bound, overflows; /* as in search_stats */
-    uint32_t
-        violation_rank; /* 0: no move violates anything; else a rank, the lowest being reported */
+    uint32_t violation_rank; /* 0: no violation; else a rank, of which the lowest is reported */
 };
 
 /* Appends a successor whose state the model has already written at states + used. */
@@ -65,36 +66,38 @@ static inline void successors_add(struct successors *self, struct successor next
 
 enum expansion {
     EXPANDED,
-    EXPAND_RETRY_EXCLUSIVE, /* undo this, and try again when no other thread runs */
-    EXPAND_ABORT,           /* end the search; the model knows why */
+    EXPAND_RETRY_EXCLUSIVE, /* discard the successors and retry on a single thread */
+    EXPAND_ABORT,           /* end the search; the model records the reason */
 };
 
 struct model {
     void *context;
-    uint32_t initial_state_count;     /* how many start states there are */
-    size_t successors_max, bytes_max; /* of one state */
-    uint64_t parallel_min;            /* a level with fewer states is left to one thread */
-    bool finish_level;                /* after a violation, in case there is a better one */
+    uint32_t initial_state_count;
+    size_t successors_max, bytes_max; /* per state */
+    uint64_t parallel_min;            /* smaller levels are expanded by one thread */
+    bool finish_level;                /* after a violation, to find the lowest rank */
     bool records_edges;               /* for harness/model_checker/search_liveness.c */
-    const size_t *bytes;              /* the model's own memory; may be NULL */
+    const size_t *bytes;              /* memory used by the model; may be NULL */
 
     void (*initial_state)(void *context, uint32_t index, struct successors *out);
-    /* Adds all successors of a state, and judges the moves.  alone: no other thread runs. */
+    /* Adds all successors of a state and checks the invariants.  is_exclusive: no other thread
+     * runs. */
     enum expansion (*expand)(void *context, const uint8_t *state, size_t bytes, bool is_exclusive,
                              struct successors *out);
     /* Optional: called before threads start on a level.  False ends the search. */
     bool (*prepare)(void *context);
     /* Optional: called once for each state, by any thread.  False: out of memory. */
     bool (*visit)(void *context, const uint8_t *state, uint32_t number, uint32_t depth);
-    /* Optional: called on the calling thread as a level begins, while the others are at work.
-     * True: it has found a violation in another way, so the search goes on only for a while. */
+    /* Optional: looks for violations by other means, such as random walks.  Called on the calling
+     * thread at the start of each level, while the workers run.  Returns true if it found one; the
+     * search then continues only briefly. */
     bool (*simulate)(void *scout_context, const struct search_stats *stats);
     void *simulate_context;
 };
 
-/* Searches until all states are seen, one is violating, or a limit is reached; memory that runs
- * out is a limit, too.  Returns the visited states for search_path(), or NULL if there is not even
- * memory to begin.  Joins its threads before it returns. */
+/* Searches until all states are visited, a violation is found, or a limit is reached; running out
+ * of memory counts as a limit.  Returns the visited states for search_path(), or NULL if the
+ * initial allocation fails.  Joins its threads before it returns. */
 struct search *search_run(const struct model *model, const struct search_limits *limits,
                           struct search_stats *stats);
 
@@ -106,23 +109,23 @@ struct search_path {
     uint64_t *fingerprint; /* of the state after each step; the caller frees it */
 };
 
-/* Finds the shortest path from a start state to the state with this number.  Returns false if
- * memory runs out. */
+/* Finds the shortest path from an initial state to state number `state`.  Returns false if out of
+ * memory. */
 bool search_path(const struct search *self, uint32_t state, struct search_path *out);
 
-/* The 64-bit hash by which the search knows a state.  It is never 0. */
+/* Returns the 64-bit hash that identifies a state.  It is never 0. */
 uint64_t search_fingerprint(const void *state, size_t bytes);
 
 /* ---- for passes over a finished search, such as harness/model_checker/search_liveness.c ---- */
 
 /* The arrays of a search; harness/model_checker/search_graph.h has the types of their elements. */
 enum search_array {
-    /* By a state's number.  A number may stay unused: then all is zero. */
+    /* Indexed by state number.  The elements of an unused number are zero. */
     ARRAY_FINGERPRINTS,
-    ARRAY_PARENTS, /* of a start state: its index */
+    ARRAY_PARENTS, /* for an initial state: its index */
     ARRAY_LIVENESS,
-    /* The table: open addressing, at most 80 % full.  A slot is 0, or a state's number + 1, with
-     * the fingerprint's own bits in those that no number needs. */
+    /* The hash table: open addressing, at most 80% full.  A slot is 0, or a state's number + 1 with
+     * fingerprint bits in the unused high bits. */
     ARRAY_SLOTS,
     ARRAY_EDGES,
     ARRAY_FRAMES,

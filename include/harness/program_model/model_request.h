@@ -1,4 +1,4 @@
-/* What the model checker is to explore, with any number of nodes. */
+/* The options of a model check, independent of the number of nodes. */
 #pragma once
 
 #include <stdbool.h>
@@ -10,12 +10,12 @@
 struct model_request {
     struct explore_config config;
     struct search_limits limits;
-    bool has_fault_bounds; /* the user has chosen one of config.bound */
-    bool has_term_bound;   /* likewise the terms, so what lies beyond is left out on purpose */
-    bool allows_unsafe;    /* timers that break their inequalities */
+    bool has_fault_bounds; /* the user set one of config.bound */
+    bool has_term_bound;   /* the user set the term bound, so skipping higher terms is intended */
+    bool allows_unsafe;    /* allow timers that violate their inequalities */
     bool should_shrink;
 };
 
-/* Derives the timers of the built-in election for config.elect.nodes.  ERR_USAGE: it cannot be
- * explored as asked. */
+/* Derives the timers of the built-in election for config.elect.nodes.  Returns ERR_USAGE if the
+ * request cannot be explored. */
 enum err model_request_complete(struct model_request *self, struct err_info *info);

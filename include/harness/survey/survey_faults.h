@@ -1,4 +1,4 @@
-/* The rows of the table of faults that `survey` plays, and for whom. */
+/* The faults that `survey` injects, and the subjects to which each applies. */
 #pragma once
 
 #include <stdbool.h>
@@ -11,29 +11,31 @@
 
 enum { SURVEY_FAULTS_MAX = 48, SURVEY_STATEMENTS_BYTES = 192 };
 
-/* Returns the nth, of real systems and services together, or NULL after the last. */
+/* Returns the nth survey fault, for real systems and services together, or NULL after the last. */
 const struct fault_template *survey_fault_at(int nth);
-/* The reverse of that; it is below SURVEY_FAULTS_MAX. */
+/* Returns the index of a fault for survey_fault_at().  It is below SURVEY_FAULTS_MAX. */
 int survey_fault_index(const struct fault_template *self);
-/* Returns the nth of their different names, or NULL after the last. */
+/* Returns the nth distinct fault name, or NULL after the last. */
 const char *survey_fault_name(int nth);
 
-/* Adds the statements that begin it.  words.target may be NULL, for that of the table. */
+/* Appends the statements that inject the fault.  If params.target is NULL, the table's target is
+ * used. */
 void survey_fault_format_injection(const struct fault_template *self, struct fault_params params,
                                    struct text *out);
-/* Returns the statements that repair it, or "". */
+/* Returns the statements that repair the fault, or "". */
 const char *survey_fault_repair(const struct fault_template *self);
-/* Returns the name under which a system's file lists the operator's procedures for this fault.
- * is_rolling: for the part of its row in which the nodes restart in turn. */
+/* Returns the name under which a system's file lists the operator procedures for this fault.
+ * is_rolling selects the part of the row in which the nodes restart one by one. */
 const char *survey_fault_procedure_key(const struct fault_template *self, bool is_rolling);
 
-/* Returns the fault of this name for the subject of the header, or NULL if that has none. */
+/* Returns the named fault for the header's subject, or NULL if it does not apply. */
 const struct fault_template *survey_fault_find(const char *name, const struct trace_header *header);
-/* Returns why it has none, to follow the name in a sentence; static storage. */
+/* Returns why the named fault does not apply, as static text that follows the name in a
+ * sentence. */
 const char *survey_fault_unsupported_reason(const char *name, const struct trace_header *header);
 
-/* Appends statements as lines of a scenario.  The first comes after_us after the line above, and
- * the others follow at once, unless they begin with a time of their own. */
+/* Appends statements as scenario lines.  The first comes after_us after the previous line, and the
+ * others follow immediately unless they have their own time. */
 void survey_statements_add(const char *statements, int64_t after_us, struct text *out);
-/* Parses such lines, which must be valid. */
+/* Parses scenario lines, which must be valid. */
 void survey_statements_parse(const char *lines, struct scenario *out);

@@ -1,4 +1,4 @@
-/* The results of `survey`.  A group is a row of its table.  Each line of an entry's remarks and
+/* The results of `survey`.  A group is a row of its table.  Each line of an entry's notes and
  * advice is a sentence, or a clause that can become one; the main advice comes first. */
 #pragma once
 
@@ -9,8 +9,8 @@
 
 /* Each may be SUMMARY_UNMEASURED. */
 enum survey_metric {
-    SURVEY_FAILED_BY,    /* the enum summary_metric that says all about a failure */
-    SURVEY_LAST_STEP_US, /* until another copy of a service worked in the last step */
+    SURVEY_FAILED_BY,    /* the enum summary_metric that fully explains a failure */
+    SURVEY_LAST_STEP_US, /* takeover time of a service in the last step */
     SURVEY_OUTAGE_US,    /* the longest single outage: of the application, if there is one */
     SURVEY_METRIC_COUNT
 };
@@ -19,16 +19,16 @@ enum survey_total {
     SURVEY_NODES,
     SURVEY_FAULT_US, /* --set fault-time, or 0 */
     SURVEY_REPEATS,  /* the runs of each row */
-    SURVEY_COLUMNS,  /* these two are as in struct table_style */
+    SURVEY_COLUMNS,  /* this and the next are as in struct table_style */
     SURVEY_NAME_COLS,
 };
 
-/* As SURVEY_FAILED_BY, the downtime is always the application's. */
+/* Value of SURVEY_FAILED_BY: the application's downtime. */
 #define SURVEY_BY_APP SUMMARY_DOWNTIME
-/* As SURVEY_FAILED_BY: the row has ended before its fault began. */
+/* Value of SURVEY_FAILED_BY: the row ended before its fault began. */
 #define SURVEY_BEFORE_FAULT SUMMARY_METRIC_COUNT
 
 extern const struct results_kind survey_results;
 
-/* Returns the entry that the conclusion tells of, or NULL if nothing was tested. */
+/* Returns the entry that the conclusion describes, or NULL if nothing was tested. */
 const struct entry *survey_worst_entry(const struct results *results);

@@ -10,21 +10,21 @@
 #include "core/base/range.h"
 #include "core/base/text.h"
 
-/* How far it has got. It begins as zeroes. */
+/* The progress of the model checker between rounds.  Initialize to zero. */
 struct model_progress {
-    bool is_over;        /* a further turn would be of no use */
-    uint64_t sizes_done; /* numbers of nodes; the rest is about the current one */
+    bool is_over;        /* another round would be useless */
+    uint64_t sizes_done; /* cluster sizes finished; the rest describes the current size */
     uint64_t states, states_max;
     struct entry *entry;
 };
 
-/* Returns the numbers of nodes that it explores; first > last if there is none. */
+/* Returns the cluster sizes to explore; first > last if there are none. */
 struct number_range search_model_nodes(const struct test_request *request);
 
-/* Takes one turn, with more work than the last. As the only search it is called until it is over,
- * has failed, or the time is up; it then has a deadline only if --time was given. */
+/* Runs one round of the model checker, with more work than the last.  As the only search, it is
+ * called until it is done, fails, or times out; it then has a deadline only with --time. */
 void search_model(const struct test_request *request, struct model_progress *progress,
                   struct reporter *reporter);
 
-/* Writes what it has covered, in one line; nothing if it has not run. */
+/* Writes the coverage in one line, or nothing if the model checker has not run. */
 void search_model_describe(const struct results *results, struct text *out);

@@ -1,12 +1,13 @@
-/* Shares the time of `test` between the searches that suit what is under test.
+/* Divides the time of `test` between the searches that apply to the subject.
  *
- * They take turns, each with more work than the last time, until one finds a failure.  The work is
- * counted in runs and states, never in seconds.  So a simulation has the same first failure on any
- * machine and with any number of jobs, and a time limit only decides how far it gets. */
+ * The searches alternate in rounds of growing size until one finds a failure.  Work is measured in
+ * runs and states, never in seconds.  A simulation therefore finds the same first failure on any
+ * machine and with any number of jobs; a time limit only determines how far it gets.
+ */
 #pragma once
 
 #include "harness/test_suite/test_search.h"
 #include "campaign/reporter.h"
 
-/* Returns the exit code. */
+/* Runs the test and reports its results.  Returns the exit code. */
 int test_execute(const struct test_request *request, const struct reporter_request *output);

@@ -1,4 +1,4 @@
-/* Plays the simulated runs of a campaign on a thread for each core. */
+/* Executes the simulated runs of a campaign on one thread per core. */
 #pragma once
 
 #include "campaign/executor.h"

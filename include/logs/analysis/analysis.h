@@ -1,4 +1,5 @@
-/* Finds the leads, the timeline and the known problems that the lines of logs show. */
+/* Analyzes parsed logs to find leadership periods, a timeline of role changes, and known
+ * problems. */
 #pragma once
 
 #include "core/base/error.h"
@@ -6,14 +7,15 @@
 struct analysis;
 struct facts;
 
-/* NULL leaves the choice to the analysis. */
+/* A NULL option is chosen automatically. */
 struct analysis_options {
-    const char *system; /* the name of its rules, or one that they answer to */
-    const char *group;  /* a part of the name of one election */
+    const char *system; /* name or alias of a rule file */
+    const char *group;  /* substring of the name of one election */
 };
 
-/* Analyses the facts, which it borrows.  Free *out after an error, too.  ERR_TRACE: no rules fit
- * the logs, or they have no such group.  ERR_USAGE: they are of too many nodes.  ERR_NO_MEMORY. */
+/* Analyzes `facts`, which must outlive the analysis.  Free *out even after an error.  ERR_TRACE: no
+ * rules match the logs, or the requested group does not exist.  ERR_USAGE: the logs come from too
+ * many nodes.  ERR_NO_MEMORY. */
 enum err analysis_new(struct analysis **out, const struct facts *facts,
                       const struct analysis_options *options, struct err_info *info);
 

@@ -1,6 +1,7 @@
-/* Matches the lines of a running server against the built-in rules, one line at a time.
+/* Matches the log lines of a running server against the built-in rules, one line at a time.
  *
- * The caller knows who wrote a line and when, so nothing here reads names or times from it. */
+ * The caller knows the writer and the time of each line, so neither is parsed here.
+ */
 #pragma once
 
 #include <stdbool.h>
@@ -9,12 +10,12 @@
 
 enum { MATCHED_TEXT_BYTES = 200, PROBLEM_NAME_BYTES = 40 };
 
-/* What the rules make of a line.  From MATCH_UNREACHABLE on it shows a problem, and a later class
- * is more likely to bear on a failure. */
+/* The classification of a line.  MATCH_UNREACHABLE and above indicate a problem.  A higher class is
+ * more likely to be relevant to a failure. */
 enum match_class {
     MATCH_NONE,
-    MATCH_EVENT,       /* a role, a start, a stop, or something that was requested */
-    MATCH_UNREACHABLE, /* no more than that a peer does not answer */
+    MATCH_EVENT,       /* a role change, a start, a stop, or a requested action */
+    MATCH_UNREACHABLE, /* only shows that a peer does not respond */
     MATCH_SYMPTOM,
     MATCH_CAUSE,
     MATCH_OBSTACLE,
@@ -23,33 +24,33 @@ enum match_class {
 
 struct line_match {
     enum match_class class;
-    /* The message without timestamp and passwords, shortened around the match.  Untrusted. */
+    /* The message without timestamp and passwords, truncated around the match.  Untrusted. */
     char text[MATCHED_TEXT_BYTES];
-    /* Equal for lines that match the same pattern and name the same peer, and whose matches differ
-     * only in words with digits.  0 with MATCH_NONE. */
+    /* Deduplication key: equal for lines with the same pattern and peer whose matched text differs
+     * only in words that contain digits.  0 for MATCH_NONE. */
     uint32_t key;
-    uint32_t min_count; /* fewer such lines show no problem */
+    uint32_t min_count; /* occurrences needed to count as a problem */
 
-    /* These are "" if they do not apply, and are valid until the next line. */
-    const char *rules;   /* the name of the file of rules: "redis" */
-    const char *problem; /* the name of the block: "no-fit-replica" */
-    const char *peer;    /* as the line names it */
+    /* The following are "" if not applicable, and valid until the next line is matched. */
+    const char *rules;   /* name of the rule file: "redis" */
+    const char *problem; /* name of the rule block: "no-fit-replica" */
+    const char *peer;    /* as written in the line */
 };
 
 struct line_matcher;
 
-/* Returns a matcher for the logs of the system with this name, or NULL if memory runs out.  If no
- * rules have that name, as for "", it uses those that have matched the most lines so far. */
+/* Returns a matcher for the logs of `system`, or NULL if memory runs out.  If no rule file has that
+ * name (as for ""), the matcher uses the rules that have matched the most lines so far. */
 struct line_matcher *line_matcher_open(const char *system);
 /* NULL is allowed. */
 void line_matcher_close(struct line_matcher *self);
 
-/* Matches line[0, length), which may be any bytes but a newline.  Returns false if memory runs
+/* Matches line[0, length), which may contain any byte except newline.  Returns false if memory runs
  * out. */
 bool line_matcher_match(struct line_matcher *self, const char *line, size_t length,
                         struct line_match *out);
 
-/* Returns the advice for a problem of any system, or "" if there is none of that name.  It lives as
- * long as the matcher. */
+/* Returns the advice for `problem` in the rule file `rules`, or "" if there is no such problem.
+ * The string lives as long as the matcher. */
 const char *line_matcher_advice(const struct line_matcher *self, const char *rules,
                                 const char *problem);

@@ -1,12 +1,13 @@
-/* Hides the passwords in a line of a log, because an answer that quotes it gets passed on. */
+/* Redacts passwords in log lines, because reports that quote the lines get shared. */
 #pragma once
 
-/* Overwrites each byte of a password with a star.  A password is
+/* Overwrites each byte of a password with `*`.  A password is
  *
- *   - the value of a key that ends in "password" or "passwd", in any case: `db_password=x`,
- *     `"password": "x y"`, `PASSWORD 'x'`;
- *   - the part of a URL between its user and its host: `scheme://user:x@host`.
+ * - the value of a key that ends in "password" or "passwd", ignoring case: `db_password=x`,
+ *   `"password": "x y"`, `PASSWORD 'x'`;
+ * - the part of a URL between the user and the host: `scheme://user:x@host`.
  *
- * Either may stand in strings of JSON or cells of CSV, whose quotes stay as they are.  The words
- * of a sentence are no value: `bad password: try again`. */
+ * Both are also found inside JSON strings and CSV cells, whose quotes are preserved.  Prose such as
+ * `bad password: try again` is left alone.
+ */
 void secrets_redact(char *line);

@@ -1,4 +1,4 @@
-/* The answer for logs, as a document. */
+/* Renders the analysis of logs as a document. */
 #pragma once
 
 #include "report/document.h"
@@ -10,10 +10,10 @@ enum log_report_detail {
     LOG_REPORT_ALL,   /* every row */
 };
 
-/* Adds the answer.  If `timeline` is not NULL, it draws who led when into that empty timeline,
- * which the document borrows and the caller frees. */
+/* Appends the report to `out`.  If `timeline` is not NULL, it must be empty, and receives a chart
+ * of the leadership periods.  The document borrows the timeline, and the caller frees it. */
 void log_report_add(struct document *out, const struct analysis *analysis,
                     enum log_report_detail detail, struct timeline *timeline);
 
-/* The name of the system, for a title. */
+/* Returns the name of the detected system. */
 const char *log_report_title(const struct analysis *analysis);

@@ -1,4 +1,4 @@
-/* Tells from its first lines whether a file is a trace or a log. */
+/* Detects from its first lines whether a file is a trace, JSON results or a log. */
 #pragma once
 
 #include <stdbool.h>
@@ -7,7 +7,7 @@
 #include "runtime/io/lines.h"
 
 #define BYTE_ORDER_MARK "\xef\xbb\xbf"
-/* The longest line of a trace that is read.  Ours are shorter; a later version may write more. */
+/* Maximum length of a trace line when reading; generous, to allow for future versions. */
 enum { TRACE_LINE_READ_BYTES = 1 << 20 };
 
 #define TRACE_BEGIN "{\"type\":\"header\""
@@ -16,16 +16,17 @@ enum { TRACE_LINE_READ_BYTES = 1 << 20 };
 
 enum file_type {
     FILE_TYPE_TRACE,
-    FILE_TYPE_RESULTS, /* of --format json, perhaps among lines of progress */
-    FILE_TYPE_OTHER,   /* a log, if anything */
+    FILE_TYPE_RESULTS, /* from --format json, possibly mixed with progress lines */
+    FILE_TYPE_OTHER,   /* possibly a log */
     FILE_TYPE_EMPTY,   /* empty, or unreadable */
 };
 
-/* Opens the file and looks at two lines, as the first may be damaged.  They stay unread in *file,
- * so this suits a pipe.  The caller closes it in any case.  Errors as lines_open(). */
+/* Opens the file and detects its type from two lines, since the first may be damaged.  The lines
+ * stay unread in *file, so this works on pipes.  The caller closes *file even after an error.
+ * Errors: as lines_open(). */
 enum err file_type_peek(struct lines *file, const char *path, enum file_type *out,
                         struct err_info *info);
 
-/* Looks only into a regular file: a pipe can be read only once, and counts as FILE_TYPE_OTHER like
- * a folder.  False: no memory.  Other errors are left to whoever reads the file. */
+/* Detects the type of a regular file.  Pipes, which can be read only once, and folders count as
+ * FILE_TYPE_OTHER.  Returns false if out of memory; other errors surface when the file is read. */
 bool file_type_detect(const char *path, enum file_type *out);

@@ -1,13 +1,13 @@
-/* Signals that end a command which has something to clean up. */
+/* Graceful shutdown on termination signals. */
 #pragma once
 
 #include <stdbool.h>
 
-/* From now on INT, TERM, HUP and QUIT interrupt blocking calls and are noted, so that the command
- * can clean up.  Call it before threads start. */
+/* Installs handlers for INT, TERM, HUP and QUIT that record the signal and interrupt blocking
+ * calls.  Call before starting threads. */
 void signals_install(void);
-/* The first signal noted, or 0. */
+/* Returns the first signal received, or 0. */
 int signals_pending(void);
-/* After a signal a command has two seconds to end.  With `is_slow` it gets long enough to take slow
- * nodes down, and without it the two seconds again.  It does nothing if no signal has come. */
+/* Restarts the grace period after which a signal forces the process to exit: two seconds, or with
+ * is_slow long enough to stop real nodes.  Does nothing if no signal is pending. */
 void signals_renew_grace(bool is_slow);

@@ -1,4 +1,4 @@
-/* Reading a file line by line.  A line that is too long is an error, never cut silently. */
+/* Reads a file line by line.  An overlong line is an error, and is never silently truncated. */
 #pragma once
 
 #include <stdbool.h>
@@ -11,38 +11,40 @@
 #include "runtime/threads/waiting.h"
 
 struct lines {
-    int fd;           /* owned; of stdin a copy */
+    int fd;           /* owned; a duplicate in the case of stdin */
     const char *path; /* borrowed; "stdin" for - */
     struct buffer unread;
-    size_t bytes_max;                   /* of a line */
-    int64_t file_bytes, consumed_bytes; /* its size, 0 for a pipe; how much has been read */
-    uint64_t line_no;                   /* 1-based, of the last line */
+    size_t bytes_max;                   /* maximum line length */
+    int64_t file_bytes, consumed_bytes; /* file size (0 for a pipe), and bytes returned so far */
+    uint64_t line_no;                   /* of the last line returned, from 1 */
 };
 
-/* Opens a file, or stdin for "-", whose lines have at most bytes_max bytes.  Returns ERR_TRACE if
- * there is no such file, or ERR_READ or ERR_NO_MEMORY.  Call lines_close() in any case. */
+/* Opens a file, or stdin for "-".  Errors: ERR_TRACE if the file does not exist, ERR_READ,
+ * ERR_NO_MEMORY.  Call lines_close() even after an error. */
 enum err lines_open(struct lines *self, const char *path, size_t bytes_max, struct err_info *info);
-/* The next line, its newline included if it has one; *bytes is 0 at the end of the file.  It is
- * valid until the next call.  Errors: ERR_TRACE when it is too long, ERR_READ, ERR_NO_MEMORY. */
+/* Returns the next line, including any newline, valid until the next call.  *bytes is 0 at end of
+ * file.  Errors: ERR_TRACE for an overlong line, ERR_READ, ERR_NO_MEMORY. */
 enum err lines_next(struct lines *self, const char **line, size_t *bytes, struct err_info *info);
-/* Appends more of the file to `unread`.  ERR_READ, ERR_NO_MEMORY. */
+/* Appends more of the file to `unread`.  Errors: ERR_READ, ERR_NO_MEMORY. */
 enum err lines_read_more(struct lines *self, bool *ended, struct err_info *info);
-/* Would lines_next() block on a slow pipe?  Waits a few milliseconds to find out. */
+/* Returns true if lines_next() would block on a pipe.  May wait a few milliseconds. */
 bool lines_would_block(struct lines *self);
 
-/* Closes the file and frees the buffer.  It is safe after a failed lines_open(), and on zeroes. */
+/* Closes the file and frees the buffer.  Safe after a failed lines_open(), and on a zeroed
+ * struct. */
 void lines_close(struct lines *self);
 
-/* Puts FILE:LINE:COLUMN: before the message, which may be info->text itself.  ERR_TRACE. */
+/* Sets *info to "FILE:LINE:COLUMN: message" and returns ERR_TRACE.  `message` may be info->text. */
 enum err lines_error(const struct lines *self, int column, const char *message,
                      struct err_info *info);
 
-/* Begins a wait for input from this path, or stdin for "-", unless that is a plain file. */
+/* Shows a progress message about waiting for input from `path` ("-" is stdin), unless it is a
+ * regular file. */
 struct wait_handle lines_begin_waiting(const char *path);
 
-/* Like open() for reading, but tells of a long wait for the writer of a named pipe. */
+/* Like open() for reading, but shows a progress message while a named pipe has no writer. */
 int lines_open_waiting(const char *path);
 
-/* Like read(), but also waits on a non-blocking descriptor, and tells of a long wait for
- * `description`. */
+/* Like read(), but also blocks on a non-blocking descriptor, and shows `description` during a long
+ * wait. */
 ssize_t lines_read_waiting(int fd, char *buffer, size_t bytes, const char *description);

@@ -1,5 +1,5 @@
-/* Reference tables and paragraphs: as text that is wrapped to a width, for --help, `help` and
- * `list`, or as Markdown for the man page. */
+/* Formats help tables and paragraphs, as wrapped text for --help, `help` and `list`, or as Markdown
+ * for the man page. */
 #pragma once
 
 #include <stdbool.h>
@@ -9,10 +9,10 @@
 struct manual {
     FILE *out;
     bool markdown;
-    int columns;     /* text: the longest line; 0: nothing is wrapped */
-    int name_width;  /* text: the column at which a row's description begins, less one */
-    bool indented;   /* rows are below a heading */
-    bool has_output; /* something has been printed */
+    int columns;    /* text only: maximum line width; 0 disables wrapping */
+    int name_width; /* text only: width of the name column */
+    bool indented;  /* rows are below a heading */
+    bool has_output;
 };
 
 /* Prints a heading, which must not be empty. */
@@ -21,10 +21,10 @@ void manual_heading(struct manual *self, const char *title);
 /* Prints a name and its description. */
 void manual_row(struct manual *self, const char *name, const char *description);
 
-/* Prints paragraphs, each of whose lines ends with a newline.  Prose is wrapped anew, and indented
- * lines are shell commands. */
+/* Prints paragraphs of newline-terminated lines.  Prose is rewrapped; indented lines are shell
+ * commands. */
 void manual_lines(struct manual *self, const char *text);
 
-/* Prints `prefix` and then `text`, which has no newlines.  The text is wrapped, and its further
- * lines are indented to where it began. */
+/* Prints `prefix` and `text`, which must not contain newlines.  Wrapped lines are indented by the
+ * width of `prefix`. */
 void manual_wrap(struct manual *self, const char *prefix, const char *text);

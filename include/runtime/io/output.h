@@ -1,4 +1,4 @@
-/* Files that a command writes, and stdout. */
+/* Safe handling of output files and stdout. */
 #pragma once
 
 #include <stdbool.h>
@@ -8,8 +8,8 @@
 #include "core/base/error.h"
 #include "core/base/text.h"
 
-/* A file is replaced only if it is empty, or of the same kind.  Devices and pipes are always
- * written. */
+/* An existing file is overwritten only if it is empty or of the same kind.  Devices and pipes are
+ * always written. */
 enum output_kind {
     OUTPUT_TRACE,
     OUTPUT_RECORDING,
@@ -23,49 +23,52 @@ enum output_kind {
 
 /* Which existing files a command may replace.  All pointers are borrowed, and may be NULL. */
 struct overwrite_policy {
-    bool force; /* also a file of another kind */
+    bool force; /* also overwrite a file of another kind */
 
-    /* Never those that the command uses for something else, not even with `force`. */
-    char *const *inputs; /* scenarios, traces or logs that it reads; - is stdin */
+    /* Files that the command itself uses are never overwritten, even with `force`. */
+    char *const *inputs; /* scenarios, traces or logs; "-" is stdin */
     int input_count;
-    const char *key_script; /* the script of keys that it plays */
-    const char *trace;      /* the trace that it writes; only OUTPUT_TRACE may replace that */
+    const char *key_script;
+    const char *trace; /* the output trace; only OUTPUT_TRACE may overwrite it */
 };
 
-/* May the file be written?  Opens nothing.  ERR_USAGE: the command uses it for something else, or
- * it is of another kind and the policy does not force it. */
+/* Checks that `policy` allows writing to `path`, without modifying the file.  Returns ERR_USAGE if
+ * the command uses the file for something else, or if it is of another kind and `force` is not
+ * set. */
 enum err output_check(struct overwrite_policy policy, const char *path, enum output_kind kind,
                       struct err_info *info);
-/* Could the file be opened for writing?  Leaves it as it is.  ERR_WRITE: *info says why not. */
+/* Checks that `path` could be opened for writing, and leaves it unchanged.  Error: ERR_WRITE. */
 enum err output_check_writable(const char *path, struct err_info *info);
-/* Likewise for files in a folder, which need not exist yet. */
+/* Checks that files could be created in a folder, which need not exist yet.  Error: ERR_WRITE. */
 enum err output_check_folder_writable(const char *path, struct err_info *info);
-/* Creates the missing folders above `path`.  A failure shows when the path itself is created. */
+/* Creates the missing parent folders of `path`.  Errors surface when `path` itself is created. */
 void output_make_parents(const char *path, mode_t mode);
-/* Checks it, and creates or replaces it; - is stdout.  NULL: *info says why not. */
+/* Calls output_check(), then creates or truncates the file; "-" is stdout.  On error, returns NULL
+ * and sets *info. */
 FILE *output_open(struct overwrite_policy policy, const char *path, enum output_kind kind,
                   struct err_info *info);
-/* Creates a file that does not exist yet.  NULL: *info says why not.
- *   below  only below the working directory, and not through links: a script of keys may be hostile
- */
+/* Creates a file that must not exist yet.  On error, returns NULL and sets *info.  With
+ * is_confined, the path must be below the working directory and contain no symlinks, since key
+ * scripts are untrusted. */
 FILE *output_create(const char *path, bool is_confined, struct err_info *info);
-/* Closes such a file, and removes it unless all was written.  False: it was NULL, or see *info. */
+/* Closes a file from output_create(), and removes it if a write failed.  Returns false in that case
+ * (see *info), or if `file` is NULL. */
 bool output_close_created(FILE *file, const char *path, struct err_info *info);
-/* Is this the file in which GitHub Actions collects the summary of a step? */
+/* Returns true if `path` is the step summary file of GitHub Actions. */
 bool output_is_step_summary(const char *path);
-/* Says "cannot write PATH: REASON", and returns `err`. */
+/* Sets *info to "cannot write PATH: REASON" and returns `err`. */
 enum err output_error(const char *path, enum err err, const char *reason, struct err_info *info);
-/* Flushes it, and closes it unless it is stdout.  ERR_WRITE. */
+/* Flushes `file`, and closes it unless it is stdout.  Error: ERR_WRITE. */
 enum err output_close(FILE *file, const char *path, struct err_info *info);
 
-/* Call it after writing to `out`: it remembers the errno of the first write that failed. */
+/* Records the errno of the first failed write.  Call after writing to `out`. */
 void output_record_error(FILE *out);
-/* Call it if a part of stdout is missing for lack of memory; output_end() then reports that. */
+/* Records that part of stdout was lost to an allocation failure, for output_end() to report. */
 void output_record_out_of_memory(void);
-/* Flushes stdout, and returns the final exit code.  A reader that has gone (`| head -1`) is no
- * error; a full disk is reported and gives 4, but 1 stays 1. */
+/* Flushes stdout and returns the final exit code.  A closed pipe (`| head -1`) is not an error.
+ * Other write errors are reported and give EXIT_ENVIRONMENT, unless the code is EXIT_VIOLATED. */
 int output_end(int exit_code);
 
-/* Adds `pattern` with its first % replaced by `name`.  Slashes of the name become dashes, so that
- * it cannot choose a folder. */
+/* Appends `pattern` with its first % replaced by `name`.  Slashes in `name` become dashes, so that
+ * it cannot select a folder. */
 void output_trace_name(const char *pattern, const char *name, struct text *out);

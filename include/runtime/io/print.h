@@ -1,5 +1,5 @@
-/* Printing for people.  The format is ours, with its line breaks.  What %s stands for may be
- * hostile, so its control characters are escaped.  Formats are those of text_addf(). */
+/* Terminal-safe printing.  The format string is trusted, but %s arguments are not, so their control
+ * characters are escaped.  Formats are those of text_addf(). */
 #pragma once
 
 #include <stdarg.h>
@@ -12,35 +12,36 @@
 /* Prints as fprintf would, at most 32 KiB at a time.  Longer output ends with "...". */
 void print(FILE *out, const char *format, ...) __attribute__((format(printf, 2, 3)));
 
-/* Does what print() does, with a va_list. */
+/* Like print(), with a va_list. */
 void print_arguments(FILE *out, const char *format, va_list arguments)
     __attribute__((format(printf, 2, 0)));
 
-/* With a backslash before each of the `special` characters. */
+/* Prints `string` with a backslash before each character in `special`. */
 void print_escaped(FILE *out, const char *string, const char *special);
-/* In quotes, as JSON; bytes that are not UTF-8 are made visible. */
+/* Prints `string` as a JSON string.  Invalid UTF-8 is made visible. */
 void print_quoted(FILE *out, const char *string);
 
-/* A piece of a line, returned by value as struct short_text is. */
+/* A line of text returned by value, like struct short_text. */
 struct line_text {
     char data[300];
 };
 
-/* Returns the end of an error message that suggests the nearest of the words, or "" if none is
- * near.  The leading dashes of an option are kept. */
+/* Returns "; did you mean `X`?" for the closest of `words`, or "" if none is close.  The leading
+ * dashes of an option are preserved. */
 struct line_text did_you_mean(const char *word, const char *const *words, int count);
 
-/* The first character of `string`; returns its bytes. */
+/* Prints the first character of `string` and returns its length in bytes. */
 size_t print_character(FILE *out, const char *string);
-/* A text of any length; its line breaks are kept. */
+/* Prints text of any length, preserving its line breaks. */
 void print_lines(FILE *out, const char *string);
-/* The same for the part of a text that comes before `end`. */
+/* Like print_lines(), up to `end`. */
 void print_lines_until(FILE *out, const char *string, const char *end);
 
-/* Does the user's locale use UTF-8?  If that locale is not installed, its name decides. */
+/* Returns true if the user's locale uses UTF-8.  If the locale is not installed, its name
+ * decides. */
 bool print_is_unicode(void);
-/* Returns the line with the numbers of a run, in ASCII unless print_is_unicode().  `style` is as
- * for summary_describe(). */
+/* Formats a run's metrics as one line, in ASCII unless print_is_unicode().  `style` is as for
+ * summary_describe(). */
 struct line_text print_format_metrics(const struct summary *summary, unsigned style);
 
-#define VERDICT_INDENT "      " /* of the lines below a verdict */
+#define VERDICT_INDENT "      " /* for the lines below a verdict */

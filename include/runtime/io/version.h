@@ -1,6 +1,6 @@
-/* The version.  A seed identifies a run only together with it. */
+/* The program's version.  A seed reproduces a run only with the same version. */
 #pragma once
 
-/* "ringleader 0.1.0+51d0082", and ".dirty" after it with uncommitted changes.  main() sets it, so
- * that a commit recompiles only main.c; before that, and in unit tests, it is "ringleader". */
+/* For example "ringleader 0.1.0+51d0082", plus ".dirty" with uncommitted changes.  Set by main(),
+ * so that a commit recompiles only main.c.  Until then, and in unit tests, it is "ringleader". */
 extern const char *program_version;

@@ -1,4 +1,4 @@
-/* Writes JSON to a stream.  Nothing is kept, and nothing can fail.
+/* A streaming JSON writer.  It does not buffer or report errors.
  *
  *     struct writer out = { .out = stdout };
  *     writer_begin(&out, NULL, '{');
@@ -6,7 +6,7 @@
  *     writer_put(&out, "events", count);     "events":79}
  *     writer_end(&out);
  *
- * The key is NULL if the value is in a list, or is the whole document.
+ * The key is NULL for a list item and for the top-level value.
  */
 #pragma once
 
@@ -27,10 +27,10 @@ void writer_begin(struct writer *self, const char *key, char bracket);
 /* Closes the innermost object or list that writer_begin() has opened. */
 void writer_end(struct writer *self);
 
-/* The next value begins on a new line. */
+/* Starts a new line before the next value. */
 void writer_new_line(struct writer *self);
 
-/* A number, a bool, or a string; a NULL string is null. */
+/* Writes a number, a bool or a string.  A NULL string is written as null. */
 #define writer_put(self, key, value)                                                               \
     _Generic((value),                                                                              \
         char *: writer_string,                                                                     \
@@ -39,12 +39,12 @@ void writer_new_line(struct writer *self);
         bool: writer_bool,                                                                         \
         default: writer_number)(self, key, value)
 
-/* This and the next three functions are what writer_put() calls, by the type of its value. */
+/* The type-specific implementations of writer_put(). */
 void writer_string(struct writer *self, const char *key, const char *value);
 void writer_number(struct writer *self, const char *key, int64_t value);
 void writer_double(struct writer *self, const char *key, double value);
 void writer_bool(struct writer *self, const char *key, bool value);
-/* A value that is valid JSON as it is: 2.301, null. */
+/* Writes `value`, which must be valid JSON, verbatim. */
 void writer_literal(struct writer *self, const char *key, const char *value);
-/* A number, or null for SUMMARY_UNMEASURED. */
+/* Writes a number, or null for SUMMARY_UNMEASURED. */
 void writer_measured(struct writer *self, const char *key, int64_t value);

@@ -1,8 +1,8 @@
-/* Starting programs, so that none outlives us.
+/* Starts programs and ensures that none outlives ringleader.
  *
- * A launcher has a folder, with a $NODE_DIR and a file of stderr for each program.  It also runs a
- * guard, a few lines of shell.  When our end of the guard's pipe closes, even by SIGKILL, it kills
- * all programs and their descendants and removes the folder.  Any thread may start programs.
+ * A launcher owns a folder with a $NODE_DIR and a stderr file for each program.  It also runs a
+ * guard, a small shell script.  When the pipe to the guard closes, even after SIGKILL, the guard
+ * kills all programs and their descendants and removes the folder.  Any thread may start programs.
  */
 #pragma once
 
@@ -13,31 +13,35 @@
 
 #include "core/base/error.h"
 
-enum { PROGRAM_COMMAND_BYTES = 2048 }; /* for a shell */
+enum { PROGRAM_COMMAND_BYTES = 2048 }; /* maximum size of a shell command */
 
 struct launcher {
     char folder[200];        /* "": not open */
-    char parent_folder[200]; /* the one that launcher_disown() gave up, or "" */
-    int guard_in;            /* our end of the guard's pipe */
+    char parent_folder[200]; /* the folder before launcher_disown(), or "" */
+    int guard_in;            /* write end of the guard's pipe */
     pid_t guard;
-    /* when the guard started, in ticks since boot; 0 unless we are a subreaper */
+    /* In ticks since boot; 0 unless this process is a subreaper. */
     unsigned long guard_start_ticks;
-    bool is_interactive;       /* new runs in virtual time are on a screen, which must not freeze */
-    bool assumes_idle_machine; /* no answer ends as RESPONSE_CPU_STARVED */
-    int64_t wait_max_ns; /* for one answer, however busy the machine is; 0: see response_read() */
-    bool (*is_cancelled)(void); /* true: stop waiting for answers; may be NULL */
+    /* Use short timeouts in virtual time, so that the screen stays responsive. */
+    bool is_interactive;
+    bool assumes_idle_machine;  /* never return RESPONSE_CPU_STARVED */
+    int64_t wait_max_ns;        /* real-time limit for a response; 0: see response_read() */
+    bool (*is_cancelled)(void); /* optional; returns true to stop waiting for responses */
     void (*_Atomic on_slow_init)(
-        void);                /* called once, if `init` has no answer after 2 s; may be NULL */
-    atomic_uint folder_count; /* counts the programs' folders */
-    /* New runs in virtual time reuse its processes, unless they have twins.  Borrowed, or NULL. */
+        void); /* optional; called once if `init` has no response after 2 s */
+    atomic_uint folder_count;
+    /* Borrowed, or NULL.  Runs in virtual time reuse its processes, unless they check
+     * determinism. */
     struct process_pool *pool;
 };
 
-/* Makes the launcher's folder in `parent`, and starts the guard.  *self is zeroed, and `parent` is
- * an absolute path.  Errors: ERR_NO_FD, ERR_NO_THREAD (no process), ERR_WRITE (no folder). */
+/* Creates the launcher's folder in `parent`, an absolute path, and starts the guard.  *self must be
+ * zeroed.  Errors: ERR_NO_FD, ERR_NO_THREAD (cannot start the guard), ERR_WRITE (cannot create the
+ * folder). */
 enum err launcher_open(struct launcher *self, const char *parent, struct err_info *info);
 /* Kills all started processes and removes the folder.  Returns false if the wait for that timed out
  * (PROCESS_EXIT_TIMEOUT_S); the guard then continues in the background.  No-op if not open. */
 bool launcher_close(struct launcher *self);
-/* In a forked process: leaves the folder and the guard to the parent, so that it is not open. */
+/* Marks the launcher as closed in a forked child, leaving the folder and the guard to the
+ * parent. */
 void launcher_disown(struct launcher *self);

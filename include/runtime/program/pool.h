@@ -1,8 +1,8 @@
-/* Reusing the processes of one program: starting one takes longer than most simulated runs.
+/* Reuses the processes of one program, since starting one takes longer than most simulated runs.
  *
- * That is sound if `init` makes a used process behave like a new one.  The pool tests this, but
- * cannot prove it.  So its owner must repeat each failure without it, and discard all runs that
- * have used it once it is tainted.  Any thread may use a pool.
+ * Reuse is sound if `init` makes a used process behave like a new one.  The pool tests this but
+ * cannot prove it.  The owner must therefore repeat each failure without the pool, and discard all
+ * runs that used a tainted pool.  Thread-safe.
  */
 #pragma once
 
@@ -13,50 +13,51 @@
 #include "runtime/program/response.h"
 #include "runtime/program/host.h"
 
-/* Why a pool has stopped reusing processes, which is for good. */
+/* The reason why a pool has permanently stopped reusing processes. */
 enum reuse_blocker {
     BLOCKER_NONE,
-    BLOCKER_LEAKED_STATE, /* a used process and a new one have behaved differently */
+    BLOCKER_LEAKED_STATE, /* a used process behaved differently from a new one */
     BLOCKER_FILES,        /* the program has left files in $NODE_DIR */
 };
 
-/* ---- for its owner, who lends it to runs as launcher.pool ---- */
+/* ---- for the owner, which lends the pool to runs as launcher.pool ---- */
 
-/* Returns NULL without memory. */
+/* Returns NULL if out of memory. */
 struct process_pool *pool_open(void);
 
-/* Ends the idle processes.  NULL may be closed. */
+/* Ends the idle processes and frees the pool.  `self` may be NULL. */
 void pool_close(struct process_pool *self);
 
 enum reuse_blocker pool_blocker(struct process_pool *self);
 
-/* Becomes true with the first obstacle. */
+/* Returns a flag that is set once reuse has stopped. */
 const atomic_bool *pool_stopped_flag(const struct process_pool *self);
 
-/* Is there an obstacle that may have changed a run? */
+/* Returns true if reuse may have changed the result of a run. */
 bool pool_is_tainted(const struct process_pool *self);
 
-/* Taints the pool, because a run has ended differently without it. */
+/* Taints the pool.  Call when a run ended differently without it. */
 void pool_taint(struct process_pool *self);
 
-/* Makes up for the tests that a young pool has not had yet.  No run may be using it. */
+/* Runs the initial probes that are still outstanding.  No run may be using the pool. */
 void pool_probe_idle(struct process_pool *self);
 
-/* ---- for a run; each does nothing if `self` is NULL ---- */
+/* ---- for runs; each function does nothing if `self` is NULL ---- */
 
-/* Returns NULL if `pool` is, if it has an obstacle, or without memory.  Borrows both. */
+/* Registers a run, borrowing `pool` and `host`.  Returns NULL if `pool` is NULL or has stopped, or
+ * if out of memory. */
 struct pool_run *pool_join(struct process_pool *pool, struct host *host);
 
-/* Gives a dead node a used process if there is one for it, and returns whether it has. */
+/* Assigns an idle process to a node that is about to start.  Returns false if none is available. */
 bool pool_acquire(struct pool_run *self, uint8_t node);
 
-/* Record the line that a node has just got, and its answer. */
+/* Record the line just sent to a node, and its response. */
 void pool_record_line(struct pool_run *self, uint8_t node);
 void pool_record_response(struct pool_run *self, uint8_t node, const struct response *response,
                           enum response_status status);
 
-/* Takes the node's process away if it can be reused, with its folder and its log. */
+/* Returns the node's process, with its folder and log, to the pool if it is reusable. */
 void pool_release(struct pool_run *self, uint8_t node);
 
-/* Ends all lives, and frees `self`. */
+/* Releases the processes of all nodes, and frees `self`. */
 void pool_leave(struct pool_run *self);

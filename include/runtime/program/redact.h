@@ -1,9 +1,10 @@
-/* Hides the known secrets, such as the passwords of a configuration file, in what programs print.
- * Each byte of one becomes a star.  Apply it to free text, after any matching and before the text
- * is cut to length.
+/* Masks known secrets, such as passwords from a configuration file, in program output.  Each byte
+ * of a secret becomes an asterisk.  Apply it to free text after any matching, and before
+ * truncation.
  *
- * A secret that could be an ordinary word or number is not hidden inside a longer one.  One of up
- * to three bytes is hidden only after a word such as "password", or before the `@` of a URL. */
+ * A secret that could be an ordinary word or number is not masked inside a longer one.  A secret of
+ * up to three bytes is masked only after a label such as "password", or before the `@` of a URL.
+ */
 #pragma once
 
 #include <stdbool.h>
@@ -15,15 +16,15 @@
 
 enum { REDACT_LIST_BYTES = 32768 };
 
-/* Makes a secret known to this process for good, also as a URL and as JSON spell it.  Only one
- * thread may add; others may redact meanwhile.  False: there is no room for it. */
+/* Registers a secret for the lifetime of the process, including its URL and JSON encodings.  Only
+ * one thread may register; others may redact concurrently.  Returns false if the list is full. */
 bool redact_register(const char *secret);
-/* Returns all that is known, a secret on each line, for redact_inherit() in another process. */
+/* Returns the registered secrets, one per line, for redact_inherit() in another process. */
 const char *redact_list(void);
 void redact_inherit(const char *inherited);
 
-/* Adds bytes[0, length) to a text.  If that is cut, no part of a secret is left at its end. */
+/* Appends bytes[0, length) to `out`, redacted.  Truncation never exposes part of a secret. */
 void redact_add(struct text *out, const char *bytes, size_t length);
-/* Like pread(), but also hides a secret that lies only partly in what is read. */
+/* Like pread(), but redacts, including secrets that lie only partly in the range read. */
 ssize_t redact_pread(int fd, char *out, size_t bytes, int64_t offset);
 void redact_in_place(char *bytes, size_t length);

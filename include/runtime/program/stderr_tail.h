@@ -1,8 +1,9 @@
-/* Picks from a program's output the line that says why it has failed.
+/* Extracts the line that explains a failure from a program's output, in constant memory.
  *
- * That is its last statement: a line that is not indented, is more than punctuation, heads no list,
- * and is no closing remark such as a hint at --help.  If the output ends in a stack trace, it is
- * the last line of that trace which names an error.  Output of any length takes the same memory. */
+ * This is the last message line: one that is not indented, not just punctuation, not the heading of
+ * a list, and not a trailer such as a hint about --help.  If the output ends in a stack trace, it
+ * is the last line of that trace that names an error.
+ */
 #pragma once
 
 #include <stdbool.h>
@@ -13,28 +14,29 @@
 enum { STDERR_TAIL_LINE_BYTES = 400, STDERR_TAIL_LOCATION_BYTES = 64 };
 
 struct output_line {
-    char text[STDERR_TAIL_LINE_BYTES];         /* "": there is none */
+    char text[STDERR_TAIL_LINE_BYTES];         /* "" if there is none */
     char location[STDERR_TAIL_LOCATION_BYTES]; /* " (raft.py, line 12)", or "" */
 };
 
-/* All zero is a program that has printed nothing. */
+/* Zero-initialize. */
 struct stderr_tail {
-    struct output_line last;    /* that is not blank */
-    struct output_line message; /* the last */
-    struct output_line error;   /* the last that names one, while a trace may still belong to it */
-    int messages_since_error;   /* statements after it, other than frames of a trace */
-    bool is_last_message;       /* `last` is a statement */
-    bool ends_in_stack_trace;   /* something indented has come since the last statement */
-    bool is_error_continued;    /* `last` is the error, and ends with a colon */
-    char location[STDERR_TAIL_LOCATION_BYTES]; /* for the next line that is not indented */
+    struct output_line last;    /* last non-blank line */
+    struct output_line message; /* last message line */
+    struct output_line error;   /* last error line, while a stack trace may still belong to it */
+    int messages_since_error;   /* not counting stack frames */
+    bool is_last_message;       /* `last` is a message line */
+    bool ends_in_stack_trace;   /* an indented line followed the last message line */
+    bool is_error_continued;    /* `last` is the error line, and ends with a colon */
+    char location[STDERR_TAIL_LOCATION_BYTES]; /* for the next unindented line */
 };
 
-/* Does the line name an error?  "KeyError: 'term'" does, but not a frame: "main.onError(0x1)". */
+/* Returns true for a line that names an error, such as "KeyError: 'term'", but not for a stack
+ * frame such as "main.onError(0x1)". */
 bool stderr_tail_is_error_line(const char *line);
 
-/* Takes one or more whole lines, of which the last needs no newline.  Hide secrets first. */
+/* Processes one or more complete lines; the last needs no newline.  Redact secrets first. */
 void stderr_tail_add(struct stderr_tail *self, const char *lines, size_t length);
 
-/* Adds the line, as it was printed, and its place in the source if a traceback has named that.  If
- * `out` lacks space, the line is shortened rather than the place. */
+/* Appends the extracted line, and its source location if a traceback gave one.  If `out` is too
+ * small, the line is truncated, not the location. */
 void stderr_tail_describe(const struct stderr_tail *self, struct text *out);

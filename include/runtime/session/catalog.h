@@ -1,4 +1,4 @@
-/* What a subject has built in beside the gallery: entries that `-- NAME` runs, and scenarios. */
+/* A subject's built-in systems, which `-- NAME` runs, and their scenarios. */
 #pragma once
 
 #include <stdbool.h>
@@ -7,10 +7,10 @@
 #include "core/base/error.h"
 #include "runtime/io/builtin.h"
 
-/* Another word that people know for an entry. */
+/* An alternative name for an entry. */
 struct catalog_alias {
     const char *word, *name;
-    bool is_server; /* the word is also a program, which alone forms no cluster */
+    bool is_server; /* the alias is also a server binary, which cannot form a cluster by itself */
 };
 
 /* Each table ends with a row of zeroes. */
@@ -18,23 +18,23 @@ struct catalog {
     const struct builtin *entries;
     const struct builtin *scenarios;
     const struct catalog_alias *aliases;
-    /* SETTING_BIT()s of what one entry does not take over from a run of another. */
+    /* SETTING_BIT()s of the settings that are not carried over from one entry to another. */
     uint64_t not_inherited;
-    /* Our options that are refused after an entry's name, with a blank on both sides of each. */
+    /* Options of ringleader that are rejected after an entry's name, each surrounded by spaces. */
     const char *reserved_options;
-    /* Sets *out, which is never freed, to the text for `ringleader help NAME` if it has one.  May
-     * be NULL. */
+    /* Optional: sets *out to the text for `ringleader help NAME`, if any.  The text is never
+     * freed. */
     enum err (*help)(const char *name, const char **out, struct err_info *info);
 };
 
-/* Returns the catalog of the one subject that has any, or an empty one. */
+/* Returns the catalog of the only subject that has one, or an empty catalog. */
 const struct catalog *catalog_in_use(void);
 
-/* Returns its nth entry, or NULL after the last. */
+/* Returns the entry at `index`, or NULL past the end. */
 const struct builtin *catalog_entry(int index);
 /* Returns the entry that a command's first word names, or NULL. */
 const struct builtin *catalog_find(const char *command);
 /* Returns the scenario of this name, or NULL. */
 const struct builtin *catalog_scenario(const char *name);
-/* Returns the alias that is exactly this word, or NULL. */
+/* Returns the alias that equals `word`, or NULL. */
 const struct catalog_alias *catalog_find_alias(const char *word);

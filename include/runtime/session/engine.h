@@ -1,4 +1,4 @@
-/* The engine of a run: commands go in, and events come out. */
+/* The source of a run's events: commands go in, and events come out. */
 #pragma once
 
 #include <stdbool.h>
@@ -16,20 +16,20 @@
 #include "runtime/threads/cluster.h"
 #include "runtime/threads/pacer.h"
 
-/* What drives simulated time. */
+/* The pace of simulated time. */
 enum engine_clock {
-    CLOCK_ON_DEMAND, /* as fast as events are asked for */
+    CLOCK_ON_DEMAND, /* as fast as events are requested */
     CLOCK_PACED,     /* real time */
 };
 
-/* What engine_next() does while no event is due. */
+/* The behavior of engine_next() while no event is due. */
 enum engine_wait {
-    ENGINE_POLL,  /* answers ENGINE_IDLE at once */
-    ENGINE_BLOCK, /* waits, but answers ENGINE_IDLE after a signal or a short timeout */
+    ENGINE_POLL,  /* return ENGINE_IDLE immediately */
+    ENGINE_BLOCK, /* wait, but return ENGINE_IDLE after a signal or a short timeout */
 };
 
 struct engine {
-    struct event_sink sink; /* the simulator's: fills `queue` */
+    struct event_sink sink; /* receives the simulator's events and fills `queue` */
     /* The source of events: exactly one is set, and owned. */
     struct sim *sim;
     struct cluster *cluster;
@@ -37,30 +37,30 @@ struct engine {
 
     struct network *network; /* of sim or cluster */
     bool has_own_clocks;     /* some nodes have a clock that ignores engine_set_speed() */
-    uint32_t permille;       /* the first speed of the last engine_set_speed(); 0: there was none */
-    uint32_t read_permille;  /* how much of a trace's file is read; 0 for a pipe */
+    uint32_t permille;       /* initial speed of the last engine_set_speed() call, or 0 */
+    uint32_t read_permille;  /* progress through a trace file; 0 for a pipe */
     bool stopped;
     enum err err;
     struct err_info info;
 
-    /* Of the simulator. */
+    /* Simulator only. */
     bool paced;
     struct pacer pacer;
-    struct buffer queue; /* of events that have happened and are not yet taken */
+    struct buffer queue; /* events not yet returned */
 };
 
-/* Starts the nodes that the header describes; `clock` matters only to the simulator.  On failure
- * self->info says why.  Call engine_close() in any case. */
+/* Starts the nodes that the header describes.  `clock` applies only to the simulator.  Errors are
+ * described in self->info.  Call engine_close() even after an error. */
 enum err engine_open(struct engine *self, const struct trace_header *header,
                      enum engine_clock clock);
-/* Opens a trace, and sets *header.  Errors as trace_source_open(), in self->info.  engine_close()
- * is due in any case. */
+/* Opens a trace and sets *header.  Errors: as trace_source_open(), described in self->info.  Call
+ * engine_close() even after an error. */
 enum err engine_open_trace(struct engine *self, const char *path, struct trace_header *header);
 
-/* Ends the nodes, and frees all that the engine owns. */
+/* Stops the nodes and frees the engine's resources. */
 void engine_close(struct engine *self);
 
-/* Takes the next event up to until_us, a limit that a trace source ignores. */
+/* Fetches the next event up to until_us.  A trace source ignores the limit. */
 enum engine_status engine_next(struct engine *self, int64_t until_us, enum engine_wait wait,
                                struct event *out);
 
@@ -75,34 +75,33 @@ int64_t engine_now_us(const struct engine *self);
 
 enum engine_ending {
     ENGINE_CUT_SHORT,
-    ENGINE_FINISHED, /* no more commands were to come: nodes may report that they are stuck */
+    ENGINE_FINISHED, /* the run is complete, so nodes may report that they are stuck */
 };
 
-/* Ends all nodes; their last events still come out of engine_next(). */
+/* Stops all nodes.  engine_next() still returns their final events. */
 void engine_stop(struct engine *self, enum engine_ending ending);
 
-/* Carries out the commands, all in one instant except KILL and REVIVE.  A trace source or a
+/* Executes the commands, all at the same instant except KILL and REVIVE.  A trace source or a
  * stopped engine ignores them. */
 void engine_submit(struct engine *self, const struct command *commands, int count);
 
-/* Stops or resumes the clock.  It does nothing to a trace source or to a simulator that is not
- * paced. */
+/* Pauses or resumes the clock.  No effect on a trace source or an unpaced simulator. */
 void engine_pause(struct engine *self, bool paused);
 
-/* Sets the speed of the clock, in thousandths of real time: `permille` now, and `later_permille`
- * from change_us on.  See pacer_set_speed(). */
+/* Sets the clock's speed in thousandths of real time: `permille` now, and later_permille from
+ * change_us on.  See pacer_set_speed(). */
 void engine_set_speed(struct engine *self, uint32_t permille, int64_t change_us,
                       uint32_t later_permille);
 
 /* Runs the clock for `us` more, and then pauses it.  See pacer_run_for(). */
 void engine_run_for(struct engine *self, int64_t us);
 
-/* Adds the last line that a node's program wrote to stderr, and the path of the file that has
- * all of it.  Both may stay empty. */
+/* Appends the last line of a node's stderr to `last`, and the path of its log to `path`.  Both may
+ * stay empty. */
 void engine_stderr(const struct engine *self, uint8_t node, struct text *last, struct text *path);
 
-/* Adds what holds up the nodes, if anything does, to a sentence about a wait.  Returns true if
- * something is broken, so that waiting will hardly help. */
+/* Appends the cause of a delay, if known, to a "waiting for" message.  Returns true if something is
+ * broken, so that waiting is unlikely to help. */
 bool engine_describe_delay(const struct engine *self, struct text *out);
 
 /* Pauses, and sets the clock forward to t_us.  Requires a paced simulator. */

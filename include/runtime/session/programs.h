@@ -1,4 +1,5 @@
-/* Programs as nodes.  One launcher starts the programs of all runs; main() closes it. */
+/* Locates and prepares node programs.  One launcher starts the programs of all runs; main() closes
+ * it. */
 #pragma once
 
 #include <stdbool.h>
@@ -12,48 +13,48 @@
 
 extern struct launcher programs_launcher;
 
-/* Opens the launcher, unless it is open.  Errors as launcher_open().  Any thread may call it. */
+/* Opens the launcher if it is not open.  Thread-safe.  Errors: as launcher_open(). */
 enum err programs_open(struct err_info *info);
 /* Closes the launcher, and warns on stderr if its cleanup times out. */
 void programs_close(void);
 
-/* Opens the launcher, and writes the shell command that starts a node into `command`, which holds
- * PROGRAM_COMMAND_BYTES.  Returns ERR_USAGE if the program cannot or may not be run, or an error of
- * programs_open() or programs_unpack().  A program of the gallery is unpacked first.  A command
- * from a trace is replaced by the user's. */
+/* Opens the launcher, and writes the shell command that starts a node to `command`, of size
+ * PROGRAM_COMMAND_BYTES.  An example program is unpacked first, and a command from a trace is
+ * replaced by the user's.  Errors: ERR_USAGE if the program cannot or may not be run, and those of
+ * programs_open() and programs_unpack(). */
 enum err programs_prepare(const struct trace_header *header, char *command, struct err_info *info);
-/* Writes a built-in file into the launcher's folder, unless it is there already, and adds its path
- * to `path`.  The launcher must be open.  The file is called NAME + ending.  ERR_WRITE. */
+/* Writes an embedded file, named with `suffix`, to the open launcher's folder unless it exists, and
+ * appends its path to `path`.  Error: ERR_WRITE. */
 enum err programs_unpack(const struct builtin *file, const char *suffix, struct text *path,
                          struct err_info *info);
 
-/* Is there an executable of this name on PATH?  True also if PATH is not set. */
+/* Returns true if PATH has an executable of this name, or is not set. */
 bool programs_on_path(const char *word);
 
 /* Returns ERR_USAGE if the first word of this shell command names no program that can be run.
  * Shell syntax is accepted unchecked. */
 enum err programs_find(const char *command, struct err_info *info);
 
-/* Marks the command that a trace names as untrusted: it is never started.  Call it before
- * anything runs. */
+/* Marks a command from a trace as untrusted, so that it is never started.  Call before any run
+ * starts. */
 void programs_set_untrusted(const char *command);
 
 /* Sets the user's own command, which is started in place of an untrusted one. */
 void programs_set_trusted(const char *command);
 
-/* Returns ERR_USAGE if this is the untrusted command, and the user has not given the same. */
+/* Returns ERR_USAGE if `command` is the untrusted command and differs from the user's. */
 enum err programs_reject_untrusted(const char *command, struct err_info *info);
 
-/* Does the run that starts now give each node a twin, to test whether the program is
- * deterministic?  Only the first run that asks does, or those of programs_set_determinism_seed().
- */
+/* Returns true if the run that is starting should check its programs for determinism.  This holds
+ * only for the first caller, or for the seed from programs_set_determinism_seed(). */
 bool programs_claim_determinism_check(uint64_t seed);
 
-/* Where many runs start at once, this chooses the seed whose runs have twins. */
+/* Selects the seed whose runs check determinism, for when many runs start concurrently. */
 void programs_set_determinism_seed(uint64_t seed);
 
-/* Ends the twins, if this is the seed that has them. */
+/* Stops the determinism checks if `seed` is the selected seed. */
 void programs_end_determinism_check(uint64_t seed);
 
-/* Does the user vouch for the machine, so that its load is to excuse no failure? */
+/* Returns true if RINGLEADER_ASSUME_QUIET is set, so that no failure is attributed to machine
+ * load. */
 bool programs_assume_idle_machine(void);

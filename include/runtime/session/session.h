@@ -1,4 +1,4 @@
-/* Session: one whole run.  Every command and the dashboard open one, take its events from
+/* A session is one complete run.  Every subcommand and the dashboard open one, read its events with
  * session_next(), and close it. */
 #pragma once
 
@@ -25,48 +25,50 @@ enum { SESSION_EXPECTS_MAX = 16 };
 
 struct session_options {
     const struct trace_header *header; /* copied; unused with a trace */
-    const char *trace_path;            /* of the trace to read; NULL: a new run */
+    const char *trace_path;            /* trace to read; NULL: start a new run */
     const struct scenario *scenario;   /* borrowed; NULL: none */
     enum engine_clock clock;
-    bool interactive;         /* the caller reads along and ends the run; else it ends by itself */
-    int64_t min_duration_us;  /* run at least this long */
-    bool waits_for_leader;    /* at its end, wait for a single leader if it has had a start-up */
+    bool interactive; /* the caller ends the run; otherwise it ends by itself */
+    int64_t min_duration_us;
+    /* Before ending, wait for a single leader if the subject has a startup phase. */
+    bool waits_for_leader;
     bool observes_last_fault; /* see session_observation_end_us() */
     bool skips_member_check;  /* see struct pending_work */
 };
 
 struct session {
-    struct event_sink sink;      /* the monitor's; put is NULL once the session is closed */
-    struct event_sink *observer; /* borrowed, or NULL: gets each event before the state does */
+    struct event_sink sink; /* receives the monitor's events; `put` is NULL once closed */
+    /* Borrowed, or NULL; receives each event before the state is updated. */
+    struct event_sink *observer;
     struct trace_header header;
     struct engine engine;
     struct runner runner;
-    const struct scenario *scenario; /* that it was opened with */
+    const struct scenario *scenario; /* as passed to session_open() */
     int expect_count;
     struct trace_file trace;
-    FILE *file; /* of the trace; owned unless it is stdout */
+    FILE *file; /* the trace file; owned unless it is stdout */
     bool interactive;
-    bool defers_signals; /* while the caller has this set, none ends the run */
-    bool recorded;       /* events are numbered and judged already */
+    bool defers_signals; /* set by the caller to keep signals from ending the run */
+    bool recorded;       /* events are already numbered and checked */
     bool waits_for_leader;
     bool observes_last_fault;
     bool skips_member_check;
     struct observation observation;
-    /* The subject's last command, from when it is submitted until its event; else NULL. */
+    /* A subject command that was submitted and whose event is pending, or NULL. */
     const struct command_info *awaited_command;
-    bool has_timed_out;         /* the note that says so has been submitted */
-    struct wait_handle waiting; /* for the line on stderr that tells of a long wait, */
-    int64_t waiting_since_us;   /* when that wait began, */
-    int64_t waiting_updated_ns; /* and the real time at which its words were last renewed */
-    int64_t last_fault_us;      /* the last command that acted on nodes or links */
+    bool has_timed_out;         /* the timeout note has been submitted */
+    struct wait_handle waiting; /* progress line on stderr for a long wait */
+    int64_t waiting_since_us;   /* start of that wait */
+    int64_t waiting_updated_ns; /* real time of the line's last update */
+    int64_t last_fault_us;      /* time of the last command that affected nodes or links */
     int64_t min_duration_us;
-    struct { /* what a caller that decides about min_duration_us is waiting for */
-        const char *description; /* borrowed; NULL: only for that time to pass */
+    struct {                     /* for the progress line, if the caller controls min_duration_us */
+        const char *description; /* borrowed; NULL: waiting only for min_duration_us */
         int64_t since_us, until_us;
     } caller_wait;
-    int64_t scenario_end_us; /* when the scenario and min_duration_us were over; TIME_NEVER */
-    int64_t until_us;        /* the caller may set it: session_next() stops here; TIME_NEVER */
-    int64_t now_us;          /* all events up to here have been taken */
+    int64_t scenario_end_us; /* when the scenario and the minimum duration ended, or TIME_NEVER */
+    int64_t until_us;        /* set by the caller: session_next() stops here; default TIME_NEVER */
+    int64_t now_us;          /* all events up to this time have been processed */
     int pending_count, pending_next;
     bool is_streaming; /* inside session_stream_step(), so events are not queued */
     bool ended;
@@ -75,23 +77,23 @@ struct session {
 
     /* The rest is large, so session_open() does not clear it. */
     struct monitor monitor;
-    struct session_expect {   /* judged while the scenario goes on */
+    struct session_expect {   /* checked in the background while the scenario continues */
         struct runner runner; /* count 0: the slot is free */
         struct scenario_line line;
     } expect[SESSION_EXPECTS_MAX];
-    /* To be handed out: missed deadlines, an event, and the violations that it caused. */
+    /* Events to return: missed deadlines, an event, and the violations that it caused. */
     struct event pending[1 + 2 * VIOLATIONS_MAX];
 };
 
-/* Starts a run, or opens a trace source.  Returns self->err; on failure self->info says why, and
+/* Starts a run or opens a trace.  Returns self->err.  On failure, self->info has the message and
  * the session is closed. */
 enum err session_open(struct session *self, const struct session_options *options);
 
 /* Writes the trace to `file`, which is closed with the session unless it is stdout.  Call it
  * before the first session_next(). */
 void session_write_trace(struct session *self, FILE *file);
-/* As engine_next(), but the event is numbered, judged and in the trace.  After END or FAILED the
- * verdict is, too. */
+/* Like engine_next(), but the event is also numbered, checked and written to the trace.  After
+ * ENGINE_END or ENGINE_FAILED, the verdict has been written too. */
 enum engine_status session_next(struct session *self, enum engine_wait wait, struct event *out);
 /* A faster alternative to session_next() for a simulation without a scenario: runs one step of the
  * simulator, and checks each event as it is emitted, without queuing it.  `after` gets the event
@@ -103,34 +105,32 @@ bool session_stream_step(struct session *self, struct event_sink *after);
 
 /* Stops the nodes. */
 void session_end(struct session *self);
-/* As session_end().  If `signal` is not 0, a run that holds so far exits with 128 + signal. */
+/* Like session_end().  If `signal` is not 0, a run that has not failed exits with 128 + signal. */
 void session_end_by_signal(struct session *self, int signal);
 
-/* Notes in the monitor's verdict how many expectations have no result yet.  The session does that
- * when it ends; call it for a verdict that is taken earlier. */
+/* Counts the undecided expectations in the monitor's verdict.  Called automatically at the end;
+ * call it to get a verdict earlier. */
 void session_count_unreached(struct session *self);
 
-/* Ends the session; after session_end() it first takes the remaining events.  The monitor can
- * still be read.  Returns self->err.  Harmless on a closed or zeroed session. */
+/* Closes the session, first draining the remaining events if session_end() was called.  The monitor
+ * stays readable.  Returns self->err.  Safe on a closed or zeroed session. */
 enum err session_close(struct session *self);
 
-/* Returns when the last fault will have been observed, if nothing changes; 0 without
+/* Returns the expected end of the last fault's observation period, or 0 without
  * observes_last_fault.  The run continues until then, unless its scenario has an `end`. */
 int64_t session_observation_end_us(const struct session *self);
-/* Returns when the run will stop waiting for a single leader or for a command to finish, if
- * nothing changes; or TIME_NEVER. */
+/* Returns the current deadline for a single leader or for a command to finish, or TIME_NEVER. */
 int64_t session_deadline_us(const struct session *self);
-/* Returns until when a run whose scenario is over goes on at most, if nothing changes. */
+/* Returns the latest end time of a run whose scenario has ended, if nothing changes. */
 int64_t session_end_us(const struct session *self);
 
-/* Plays this scenario (borrowed; NULL: none) from now on instead; its header is ignored.  A
- * recording can play none.  Returns false, with the reason in *why, if the new one does not suit
- * this run. */
+/* Switches to `scenario` (borrowed, or NULL for none), ignoring its header.  For a recording it
+ * must be NULL.  Returns false and sets *info if the scenario is not valid for this run. */
 bool session_set_scenario(struct session *self, const struct scenario *scenario,
                           struct err_info *info);
-/* Judges this expectation from now on.  The result is an `expect` event with line 0.  Requires that
- * the session is no recording.  Returns false, with the reason in *why, if it cannot. */
+/* Starts checking an expectation, whose result will be an `expect` event with line 0.  Not allowed
+ * for a recording.  On failure, returns false and sets *info. */
 bool session_expect(struct session *self, const struct statement *statement, struct err_info *info);
-/* Records the result of a check that the caller has made, as an `expect` event with line 0. Machine
- * load does not excuse a failure.  Requires that all events so far have been handed out. */
+/* Records the result of the caller's own check as an `expect` event with line 0.  A failure is
+ * never attributed to machine load.  All pending events must have been returned. */
 void session_add_expectation(struct session *self, const char *text, bool is_met);

@@ -1,4 +1,4 @@
-/* Setup: from a scenario and settings to the header of a run. */
+/* Loads scenarios, and builds the header of a run from a scenario and settings. */
 #pragma once
 
 #include <stdbool.h>
@@ -11,16 +11,16 @@
 #include "core/scenario/setting.h"
 #include "core/trace/header.h"
 
-#define PROGRAM_HOP_US (5 * US_PER_MS) /* the default; far above what a program takes to answer */
+#define PROGRAM_HOP_US (5 * US_PER_MS) /* default; far above a program's response time */
 
 #define INLINE_SCENARIO_SOURCE "--scenario"
 
 /* Errors and warnings.  The setup_load...() functions and setup_header() start by clearing them. */
 struct diagnostics {
     const char *source;    /* the scenario's file; borrowed */
-    int exit;              /* of the first error; EXIT_PASS: only warnings */
-    struct err_info first; /* that error */
-    char lines[16384];     /* all, as diagnostics_print() prints them */
+    int exit;              /* exit code of the first error; EXIT_PASS: only warnings */
+    struct err_info first; /* the first error */
+    char lines[16384];     /* all messages, as printed by diagnostics_print() */
 };
 
 /* Loads a scenario from a file (`-` is stdin), or else the built-in one of that name.  The
@@ -34,18 +34,18 @@ struct scenario *setup_load_builtin(const char *name, struct diagnostics *diagno
  * error. */
 struct scenario *setup_load_inline(const char *lines, struct diagnostics *diagnostics);
 
-/* Does the path name something readable other than a folder? */
+/* Returns true if `path` is readable and not a folder. */
 bool setup_is_file(const char *path);
-/* Reads at most `bytes` of a file or of stdin (-).  Returns an exit code, and sets errno.  A wrong
- * path is the user's mistake, EXIT_USAGE; any other failure is EXIT_ENVIRONMENT. */
+/* Reads at most `bytes` from a file or stdin (-), and sets errno.  Returns EXIT_PASS, EXIT_USAGE
+ * for a wrong path, or EXIT_ENVIRONMENT for any other failure. */
 int setup_read(const char *path, char *out, size_t bytes, size_t *length);
 
-/* Lays `overrides` over the header of the scenario (NULL: the defaults), derives the timers and
- * checks all.  `source` names the scenario's file in messages, and may be NULL.  Returns false on
- * an error.  A seed that is not given is drawn at random. */
+/* Applies `overrides` to the scenario's header (or to the defaults if `scenario` is NULL), derives
+ * the timers and validates the result.  An unspecified seed is chosen at random.  `source` names
+ * the scenario's file in messages, and may be NULL.  Returns false on error. */
 bool setup_header(const struct settings *overrides, const struct scenario *scenario,
                   const char *source, struct trace_header *out, struct diagnostics *diagnostics);
-/* Can a recorded run be checked against these limits?  If not, *why is the message for the user. */
+/* Returns true if a recorded run can be checked against `limits`.  Otherwise sets *info. */
 bool setup_check_limits(const struct settings *limits, const struct trace_header *run,
                         struct err_info *info);
 /* Adds an error, or with EXIT_PASS a warning.  Line 0 is the command line.  The first error also

@@ -1,4 +1,4 @@
-/* A program that speaks the node protocol (assets/manual/nodes.md) as a subject. */
+/* The subject for programs that implement the node protocol (assets/manual/nodes.md). */
 #pragma once
 
 #include "core/trace/subject.h"

@@ -1,4 +1,4 @@
-/* A queue of bytes that grows: lines, events or commands.  It begins as zeroes. */
+/* A growable byte queue, used for lines, events and commands.  Zero-initialize. */
 #pragma once
 
 #include <stdbool.h>
@@ -12,17 +12,18 @@ struct buffer {
     size_t begin, end, capacity;
 };
 
-/* How many bytes wait in the queue. */
+/* Returns the number of queued bytes. */
 static inline size_t buffer_bytes(const struct buffer *self) {
     return self->end - self->begin;
 }
-/* Makes space for so many more bytes at its end.  Returns false without memory. */
+/* Ensures space for `bytes` more bytes at the end.  Returns false if out of memory. */
 bool buffer_reserve(struct buffer *self, size_t bytes);
 
-/* Appends a copy of the bytes.  Returns false without memory. */
+/* Appends a copy of the bytes.  Returns false if out of memory. */
 bool buffer_add(struct buffer *self, const void *data, size_t bytes);
-/* Of a queue of events: takes the first, if that is not after until_us. */
+/* Removes the first event from a queue of events.  Returns false if there is none up to
+ * until_us. */
 bool buffer_pop_event(struct buffer *self, int64_t until_us, struct event *out);
 
-/* Appends a line and a newline, or neither.  Returns false if there is no memory. */
+/* Appends a line and a newline, or nothing.  Returns false if out of memory. */
 bool buffer_add_line(struct buffer *self, const char *line, size_t length);

@@ -1,7 +1,6 @@
-/* Measures how long this process and all its descendants wait for a core, or another process and
- * its descendants.
+/* Measures how long a process and its descendants wait for a CPU.
  *
- * It only reads files of the kernel, and belongs to one thread.  All times are real time.
+ * It only reads kernel files.  Not thread-safe.  All times are real time.
  */
 #pragma once
 
@@ -10,47 +9,47 @@
 
 #include "runtime/threads/buffer.h"
 
-/* Running totals, of which only differences mean something. */
+/* Running totals, of which only differences are meaningful. */
 struct cpu_totals {
     int64_t real_ns;
-    int64_t used_ns;        /* the CPU time of everybody on the cores that we may use */
-    int64_t stolen_ns;      /* what a hypervisor has withheld from those cores */
-    int64_t throttled_ns;   /* for how long the quota of our cgroup has held us back */
-    int64_t tree_cpu_ns;    /* the CPU time of our processes, also of those that have ended */
-    int64_t resident_bytes; /* no total: the memory that our processes have now */
-    int cores;              /* how many we may use; 0: unknown */
+    int64_t used_ns;        /* CPU time of all processes on the usable cores */
+    int64_t stolen_ns;      /* time stolen from those cores by a hypervisor */
+    int64_t throttled_ns;   /* time throttled by the cgroup quota */
+    int64_t tree_cpu_ns;    /* CPU time of the measured processes, including reaped ones */
+    int64_t resident_bytes; /* current memory of the measured processes; not a total */
+    int cores;              /* number of usable cores; 0: unknown */
 };
 
 struct cpu_meter {
-    long process;             /* the root of the processes that are measured */
-    bool has_schedstat;       /* else only cpu_meter_add_lateness() measures */
+    long process;             /* root of the measured process tree */
+    bool has_schedstat;       /* otherwise only cpu_meter_add_lateness() contributes */
     char cgroup_stat[300];    /* the path of `cpu.stat` of the cgroup that has a quota, or "" */
     struct cpu_totals totals; /* at the last reading */
-    struct buffer threads, previous_threads; /* owned: the threads now, and at the last reading */
-    int64_t late_ns;                         /* told since the last reading */
-    int64_t starved_ns;   /* for how long, without a break, some thread has mostly waited */
-    int64_t saturated_ns; /* likewise, for how long hardly a core has been idle */
-    bool was_contended;   /* up to the last reading */
+    struct buffer threads, previous_threads; /* owned; from this reading and the previous one */
+    int64_t late_ns;                         /* accumulated since the last reading */
+    int64_t starved_ns;                      /* how long some thread has been mostly waiting */
+    int64_t saturated_ns;                    /* how long the cores have been nearly saturated */
+    bool was_contended;                      /* as of the last reading */
 };
 
-/* Says that other clusters share the cores on purpose.  Like our own processes, they cause brief
- * waits that change no result.  So from now on only the thread that waits most counts, and only if
- * it mostly waits, or if hardly a core has been idle for a second. */
+/* Declares that other clusters share the cores on purpose, causing brief and harmless waits.  From
+ * then on only the longest-waiting thread counts, and only if it mostly waits or the cores have
+ * been saturated for a second. */
 void cpu_meter_expect_neighbours(void);
-/* Returns those totals that are about the cores, and about no process. */
+/* Returns the system-wide totals only. */
 struct cpu_totals cpu_meter_read_cores(void);
 
-/* Begins to measure a process and its descendants from now on. */
+/* Starts measuring a process and its descendants. */
 void cpu_meter_open_process(struct cpu_meter *self, long process);
 void cpu_meter_close(struct cpu_meter *self);
 
-/* Tells the meter that a timer has woken its thread so much too late. */
+/* Records that a timer fired late_ns late. */
 void cpu_meter_add_lateness(struct cpu_meter *self, int64_t late_ns);
 
-/* Returns for how long, at most, something of ours has waited for a core since the last reading.
- * The brief waits that our own processes cause each other on a quiet machine do not count. */
+/* Returns an upper bound of the time spent waiting for a CPU since the last reading.  Brief waits
+ * that the measured processes cause each other on an otherwise idle machine do not count. */
 int64_t cpu_meter_read(struct cpu_meter *self);
 
-/* The same for another process and its descendants.  All their waiting counts, whoever causes it.
- * It is 0 where the kernel does not tell. */
+/* Like cpu_meter_read(), but counts all waiting, whatever its cause.  Returns 0 without kernel
+ * support. */
 int64_t cpu_meter_read_process(struct cpu_meter *self);

@@ -1,9 +1,8 @@
-/* The progress of a command, on stderr: its headline, and a wait that lasts.
+/* The progress line on stderr: a headline for the command, and any long wait.
  *
- * On a terminal that changes in place.  Elsewhere it is at most a line a minute.
- * Whatever may take long brackets that with waiting_begin() and waiting_end().  A thread of this
- * module then shows the line, so the waiter is free to block.  Any thread may call these functions.
- * Times are real time.
+ * On a terminal the line is updated in place; otherwise at most one line a minute is printed.
+ * Bracket slow operations with waiting_begin() and waiting_end().  A background thread shows the
+ * line, so the caller may block.  Thread-safe.  Times are real time.
  */
 #pragma once
 
@@ -15,49 +14,51 @@
 
 enum { WAITING_BYTES = 600, WAITING_TASKS_BYTES = 16000 };
 
-/* A wait that has begun.  Zero is none, and every function here accepts that. */
+/* Identifies a wait.  All functions accept a zeroed handle, which means none. */
 struct wait_handle {
     int slot;
 };
 
 struct waiting_style {
-    bool is_terminal; /* a line on stderr can be changed in place */
-    int64_t delay_us; /* until a wait is told, and between lines elsewhere; 0: the usual times */
+    bool is_terminal; /* stderr supports in-place updates */
+    int64_t delay_us; /* before a wait is shown, and between log lines; 0: defaults */
 };
 
-/* From now on progress is shown.  Only the main thread may call this and the next three. */
+/* Enables progress output.  This and the next three functions are for the main thread only. */
 void waiting_enable(struct waiting_style style);
-/* Ends that.  Call it before curses takes the screen, and before exit. */
+/* Disables progress output.  Call before starting curses, and before exit. */
 void waiting_disable(void);
-/* Ends the thread, so that the process can fork.  The next waiting_begin() starts it again. */
+/* Stops the background thread, so that the process can fork.  The next waiting_begin() restarts
+ * it. */
 void waiting_stop_thread(void);
-/* For a process whose parent shows its progress: from now on nothing is printed, and `callback`
- * gets the words of each wait that begins or changes, and "" when one ends. */
+/* Redirects progress to `callback`, for a worker whose parent shows it.  The callback receives the
+ * description of each wait that begins or changes, and "" when one ends. */
 void waiting_redirect(void (*callback)(const char *description, bool is_urgent));
 
-/* Sets the headline: "WORDS, about 2 min left".  left_us may be TIME_NEVER.  `tasks` has a line for
- * each thing in progress, or is "".  A terminal shows those that fit, and a log only the first.
- * This starts no thread, but shows the line itself if that is due, so call it often. */
+/* Sets the headline: "MESSAGE, about 2 min left".  left_us may be TIME_NEVER.  `tasks` has one line
+ * per task in progress, or is "".  A terminal shows as many as fit, and a log only the first.  The
+ * line is drawn by this call when due, not by the thread, so call it often. */
 void waiting_set_headline(const char *message, int64_t left_us, const char *tasks);
 /* Removes the headline, also from the terminal. */
 void waiting_clear_headline(void);
-/* Takes the line off the terminal for a moment, before other output.  io/print.h does so itself. */
+/* Temporarily erases the line, before other output.  io/print.h does this automatically. */
 void waiting_erase(void);
-/* Tells at once, as an error, of a wait for something that is broken.  Only the first is told. */
+/* Immediately prints a warning about a wait for something broken.  Only the first warning is
+ * printed. */
 void waiting_warn(const char *description);
 
-/* Returns after how long a wait is told, or TIME_NEVER. */
+/* Returns the delay before a wait is shown, or TIME_NEVER. */
 int64_t waiting_notice_us(void);
-/* Adds "still waiting after 20 s (at most 60 s) for WHAT".  limit_us may be TIME_NEVER. */
+/* Appends "still waiting after 20 s (at most 60 s) for DESCRIPTION".  limit_us may be
+ * TIME_NEVER. */
 void waiting_describe(const char *description, int64_t waited_us, int64_t limit_us,
                       struct text *out);
 
-/* Begins a wait.  `description` is copied, and completes "waiting for ...".  The waiter gives up
- * after limit_us, which may be TIME_NEVER. */
+/* Begins a wait.  `description` is copied, and completes "waiting for ...".  limit_us is the
+ * caller's timeout, or TIME_NEVER. */
 struct wait_handle waiting_begin(const char *description, int64_t limit_us);
-/* Replaces the words and the limit of a wait that goes on.  An urgent one goes to waiting_warn().
- */
+/* Updates the description and timeout of a wait.  An urgent wait is passed to waiting_warn(). */
 void waiting_update(struct wait_handle self, const char *description, int64_t limit_us,
                     bool is_urgent);
-/* Ends the wait, and sets *self to none.  It leaves errno as it is. */
+/* Ends the wait and zeroes *self.  Preserves errno. */
 void waiting_end(struct wait_handle *self);

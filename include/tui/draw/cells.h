@@ -13,39 +13,39 @@
 #include "tui/tui_options.h"
 
 enum { CELLS_ROWS_MAX = SCREEN_ROWS_MAX, CELLS_COLS_MAX = SCREEN_COLS_MAX };
-enum { CELL_MARKS_MAX = 3, CELL_BYTES = 4 + 3 * CELL_MARKS_MAX /* of its text, as UTF-8 */ };
+enum { CELL_MARKS_MAX = 3, CELL_BYTES = 4 + 3 * CELL_MARKS_MAX /* UTF-8 text of a cell */ };
 enum { CELLS_ROW_BYTES = CELLS_COLS_MAX * CELL_BYTES + 1 };
 
-/* The rune of the cell that the right half of a wide character covers. */
+/* Marks the cell covered by the right half of a wide character. */
 enum { RUNE_RIGHT_HALF = 1 };
 
 struct cell {
     uint32_t rune;                 /* a printable Unicode character, or RUNE_RIGHT_HALF */
-    uint16_t mark[CELL_MARKS_MAX]; /* its combining marks, then zeros */
+    uint16_t mark[CELL_MARKS_MAX]; /* combining marks, zero-padded */
     uint8_t style;                 /* enum style */
     bool reverse;
 };
 
-/* What a click on a cell refers to. */
+/* The kind of object under a click. */
 enum click_target {
     CLICK_NOTHING,
     CLICK_NODE,
     CLICK_KEY,
-    CLICK_ROW,   /* of a menu */
-    CLICK_EVENT, /* of the history */
-    CLICK_STEP,  /* of the story */
+    CLICK_ROW,   /* a menu row */
+    CLICK_EVENT, /* an event in the history */
+    CLICK_STEP,  /* a step of the incident summary */
     CLICK_TIME,  /* a column of the timeline */
 };
 
 struct click {
     enum click_target target;
-    uint32_t number; /* which node, key, row... */
+    uint32_t number; /* node, key code, row, etc., depending on `target` */
 };
 
-/* The whole screen.  It is too large for the stack. */
+/* The whole screen.  Too large for the stack. */
 struct cells {
     int rows, cols;     /* at least 1 */
-    struct click click; /* given to every cell that is drawn */
+    struct click click; /* assigned to every cell that is drawn */
     struct cell cell[CELLS_ROWS_MAX][CELLS_COLS_MAX];
     struct click click_at[CELLS_ROWS_MAX][CELLS_COLS_MAX];
 };
@@ -54,24 +54,23 @@ struct rect {
     int row, col, rows, cols;
 };
 
-/* Returns the value, or the nearer bound if it lies outside [low, high]. */
 static inline int clamp(int value, int low, int high) {
     if (value < low)
         return low;
     return value > high ? high : value;
 }
 
-/* Style and reverse as one number, below 2 * STYLE_COUNT. */
+/* Returns style and reverse video combined into one number below 2 * STYLE_COUNT. */
 static inline int cell_style_key(const struct cell *cell) {
     return 2 * cell->style + cell->reverse;
 }
-/* Is it part of a text whose width terminals and fonts may disagree about?  True for wide and
- * combined characters and for all scripts but Latin. */
+/* Returns true if terminals and fonts may disagree about the cell's width: wide characters,
+ * combining marks and non-Latin scripts. */
 bool cell_has_uncertain_width(const struct cell *cell);
-/* Appends its character and marks; nothing for a right half. */
+/* Appends the cell's character and combining marks; nothing for a right half. */
 void cell_add_text(const struct cell *cell, struct text *out);
 
-/* Gives the grid this size, and fills it with blanks that no click refers to. */
+/* Resizes the grid and fills it with unclickable blanks. */
 void cells_clear(struct cells *self, int rows, int cols);
 /* Draws a character that is one column wide; an invisible one becomes '?'. */
 void cells_put(struct cells *self, struct rect clip, int row, int col, uint32_t rune,
@@ -83,23 +82,22 @@ int cells_text(struct cells *self, struct rect clip, int row, int col, enum styl
 /* Switches reverse video on or off in `cols` cells. */
 void cells_set_reverse(struct cells *self, struct rect clip, int row, int col, int cols,
                        bool reverse);
-/* The character there; 0 outside. */
+/* Returns the character at a position, or 0 if it is clipped. */
 uint32_t cells_at(const struct cells *self, struct rect clip, int row, int col);
-/* A row as text, without trailing blanks.  Returns its length in bytes. */
+/* Copies a row as text, without trailing blanks.  Returns its length in bytes. */
 int cells_row_text(const struct cells *self, int row, char *out, int bytes);
 
-/* A click on what is drawn from now until cells_end_clickable() refers to `target` with this
- * number. */
+/* Sets the click target of everything drawn until cells_end_clickable(). */
 static inline void cells_begin_clickable(struct cells *self, enum click_target target,
                                          uint32_t number) {
     self->click = (struct click){ target, number };
 }
-/* A click on what is drawn from now on refers to nothing. */
+/* Makes subsequently drawn cells unclickable. */
 static inline void cells_end_clickable(struct cells *self) {
     self->click = (struct click){ CLICK_NOTHING, 0 };
 }
-/* A click anywhere in the rectangle, drawn or not, refers to `target`. */
+/* Sets the click target of a whole rectangle. */
 void cells_rect_click(struct cells *self, struct rect rect, enum click_target target,
                       uint32_t number);
-/* What a click there refers to; CLICK_NOTHING outside the grid. */
+/* Returns the click target at a position; CLICK_NOTHING outside the grid. */
 struct click cells_click(const struct cells *self, int row, int col);

@@ -1,4 +1,4 @@
-/* The rows around a page. */
+/* Divides the screen into title, status, body, lesson, timeline, message and footer. */
 #pragma once
 
 #include <stdbool.h>
@@ -8,17 +8,18 @@
 
 enum { LAYOUT_COLS_MIN = 30, LAYOUT_BOXED_COLS = 100 };
 
-/* It depends on the size and the number of nodes only, so nothing moves under the cursor. */
+/* Depends only on the screen size and the number of nodes, so that nothing moves under the
+ * pointer. */
 struct layout {
     bool is_too_small;
     int rows_needed;
     bool is_boxed;                                        /* pages have space for frames */
-    struct rect title, status, timeline, message, footer; /* no rows: not shown */
+    struct rect title, status, timeline, message, footer; /* rows == 0: hidden */
     struct rect body;                                     /* where the page draws */
     struct rect lesson;                                   /* a lesson's text, below the body */
 };
 
-/* Divides the screen.  Each node needs a row, and so do the status, the message and the footer.  As
- * the screen gets lower, first the timeline is left out, then the title.  A lesson's text gets as
- * many of `lesson_rows` as the nodes leave free. */
+/* Computes the layout.  Each node, the status, the message and the footer need one row.  On short
+ * screens the timeline is dropped first, then the title.  A lesson gets up to `lesson_rows` of the
+ * remaining rows. */
 void layout_compute(int rows, int cols, uint8_t nodes, int lesson_rows, struct layout *out);

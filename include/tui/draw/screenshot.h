@@ -1,4 +1,4 @@
-/* The grid of cells as a file: text, ANSI or SVG. */
+/* Saves the cell grid as a text, ANSI or SVG file. */
 #pragma once
 
 #include <stdbool.h>
@@ -13,14 +13,14 @@ enum screenshot_format { SCREENSHOT_TEXT, SCREENSHOT_ANSI, SCREENSHOT_SVG };
 /* Writes the screen to `out`. */
 void screenshot_write(const struct cells *cells, enum screenshot_format format, enum theme theme,
                       FILE *out);
-/* The format that a file name's .txt, .ans or .svg stands for; false for other names. */
+/* Sets *out from the extension of `path` (.txt, .ans or .svg).  Returns false for any other. */
 bool screenshot_format(const char *path, enum screenshot_format *out);
 
-/* A box-drawing character as lines.  Those of a font leave gaps between the rows. */
+/* A box-drawing character as an SVG path.  Font glyphs would leave gaps between rows. */
 struct screenshot_stroke {
     uint32_t rune;
     int width;
-    const char *path; /* SVG, from the top left corner of a cell of 9 x 19 */
+    const char *path; /* relative to the top left corner of a 9 x 19 cell */
 };
 /* Returns the SVG path that draws this box character, or NULL if it is drawn as text. */
 const struct screenshot_stroke *screenshot_stroke(uint32_t rune);

@@ -1,10 +1,10 @@
 /* The styles that a cell can have. */
 #pragma once
 
-/* Styles name meanings, not colours.  Each has attributes (bold, dim, reverse, underline) for no
- * colours; attributes and a colour (on dark, on light) for 8 colours; attributes and a colour in
- * each of THEMES for 256.  Leaders are gold, followers green, warnings amber and down nodes red.
- * Contrast and colour-blind safety are measured in tests/unit/tui/draw.c. */
+/* Styles name meanings, not colours.  The columns are: attributes (bold, dim, reverse, underline)
+ * for monochrome; attributes and colours (on dark, on light) for 8 colours; attributes and one
+ * colour per entry of THEMES for 256 colours.  Leaders are gold, followers green, warnings amber
+ * and down nodes red.  tests/unit/tui/draw.c checks contrast and colour-blind safety. */
 #define STYLES(X)                                                                                  \
     X(PLAIN, 0, 0, { NONE, NONE }, 0, { NONE, NONE, NONE, 231, NONE, NONE })                       \
     X(DIM, D, D, { NONE, NONE }, 0, { 244, 245, 242, 250, 245, 242 })                              \

@@ -17,16 +17,19 @@ struct breakpoint {
     struct condition condition;
     struct condition_watch watch;
     int64_t checked_us;
-    int64_t already_us; /* true since then, from before it was set; or TIME_NEVER */
-    int64_t true_us;    /* true since then, once it is hit */
+    /* Since when the condition was already true when it was set, or TIME_NEVER. */
+    int64_t already_us;
+    int64_t true_us; /* after a hit: when the condition became true */
 };
 
-/* `:until CONDITION`, `:until off`, or nothing to ask for it.  False: only *error is set. */
+/* Handles `:until CONDITION`, `:until off`, and a bare `:until`, which shows the breakpoint.  On a
+ * parse error, sets *error and returns false. */
 bool breakpoint_command(struct dashboard *d, const char *arguments, struct statement_error *error);
-/* In the present.  True: it is hit, and the clock is paused. */
+/* Checks the breakpoint against the present.  On a hit, pauses the clock and returns true. */
 bool breakpoint_check(struct dashboard *d, int64_t now_us);
-/* Has the condition become true by now_us?  Time alone can do that after the last event.  A hit
- * disarms the breakpoint. */
+/* Returns true, and disarms the breakpoint, if the condition has become true by now_us.  That can
+ * happen without an event, as time passes. */
 bool breakpoint_is_hit(struct breakpoint *self, const struct state *state, int64_t now_us);
-/* Answers that the breakpoint was hit, and returns the answer for the caller to add to. */
+/* Reports a hit in the status message, and returns the message so that the caller can append to
+ * it. */
 struct text breakpoint_report_hit(struct dashboard *d);

@@ -1,4 +1,4 @@
-/* The command log keeps all commands and their outcomes, for undo and `:save`. */
+/* Logs all commands and their outcomes, for undo and `:save`. */
 #include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
@@ -21,10 +21,10 @@ enum { COMMAND_LOG_ROWS_MAX = 2000, COMMAND_LOG_REPAIRS_MAX = NODES_MAX * NODES_
 
 struct command_log {
     int count;
-    bool is_truncated;    /* more happened than it holds */
-    uint64_t events;      /* seen so far */
+    bool is_truncated;    /* the log overflowed */
+    uint64_t events;      /* number of events seen */
     uint32_t violated;    /* a bit for each property that was ever violated */
-    int64_t commanded_us; /* of the last command */
+    int64_t commanded_us; /* time of the last command */
     struct role_tracker tracker;
     struct command_log_entry {
         int64_t t_us;
@@ -32,9 +32,9 @@ struct command_log {
             LOGGED_COMMAND,
             LOGGED_MET,       /* `text` is an expectation */
             LOGGED_FAILED,    /* `text` is an expectation */
-            LOGGED_OUTCOME,   /* `text` expects what happened after the row before */
-            LOGGED_STABLE,    /* the same, if the leader has stayed */
-            LOGGED_VIOLATION, /* `text` expects the first violation of `property` */
+            LOGGED_OUTCOME,   /* `text` is an expectation for what followed the previous row */
+            LOGGED_STABLE,    /* likewise, when the leader did not change */
+            LOGGED_VIOLATION, /* `text` is an expectation for the first violation of `property` */
         } kind;
         enum property property;
         struct command command;
@@ -43,19 +43,19 @@ struct command_log {
     } row[COMMAND_LOG_ROWS_MAX];
 };
 
-/* Takes the next event.  after: the view with this event in it. */
+/* Logs an event.  `after` is the view with the event applied. */
 void command_log_event(struct command_log *self, const struct event *event,
                        const struct view *after);
-/* Sets *out to the one command that ends a fault of nodes, such as `revive` for `kill`.  Returns
- * false if there is none. */
+/* Sets *out to the command that ends a node fault, such as `revive` for `kill`.  Returns false if
+ * there is none. */
 bool command_log_inverse(const struct subject *subject, const struct command *fault,
                          struct command *out);
-/* The commands that undo the last fault still in force at now_us; returns their number.
- *   fault  receives its row, or -1 */
+/* Stores the commands that undo the last fault still active at now_us, and returns their number.
+ * Sets *fault to the fault's row, or -1. */
 int command_log_repair(const struct command_log *self, const struct state *state, int64_t now_us,
                        int *fault, struct command out[COMMAND_LOG_REPAIRS_MAX]);
-/* Writes a scenario that repeats the run and expects its outcomes.  What is not guaranteed to
- * repeat becomes a comment.  So does a violation, which makes the scenario a regression test that
- * fails for as long as the violation happens.  state: after all events. */
+/* Writes a scenario that reproduces the run and expects its outcomes.  Outcomes that are not
+ * guaranteed are commented out.  So are violations, which makes the scenario a regression test that
+ * fails while the violation persists.  `state` is the final state. */
 void command_log_write(const struct command_log *self, const struct state *state,
                        const struct trace_header *header, const char *name, FILE *out);

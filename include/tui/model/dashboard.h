@@ -1,9 +1,10 @@
-/* The model of the dashboard: the run, and what is shown of it.
+/* The dashboard's model: the run, and what is shown of it.
  *
- * Pages draw it, keys change it, and the frame loop alternates between the two.  The model calls
- * none of them, and neither draws nor knows the terminal.  A page's own state is in its file.  The
- * cluster's state comes from `view`, which is computed from events: nothing here reads a node's
- * memory.  One thread uses it. */
+ * Pages draw the model, key handlers change it, and the main loop calls both.  The model does not
+ * draw or use the terminal, and each page keeps its private state in its own file.  The cluster's
+ * state comes from `view`, which is computed from events, never from a node's memory.
+ * Single-threaded.
+ */
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -34,163 +35,162 @@
 
 enum { OVERLAYS_MAX = 4 };
 
-/* The name of the first page. */
+/* The name of the main page. */
 #define HOME_PAGE_NAME "dashboard"
 
-/* The model only holds these for the layers above it. */
+/* Opaque here; used by the layers above. */
 struct asciicast;
 struct cells;
 struct page;
 struct page_set;
 
-/* The step of the last incident's story that the user has picked. */
+/* The selected step of the last incident. */
 struct incident_cursor {
     bool is_selected;
     int step;
-    struct incident incident; /* as it was when picked: seen from the past, it would be shorter */
+    /* Snapshot at selection; the incident would shrink on moving back in time. */
+    struct incident incident;
 };
 
 struct dashboard {
-    /* ---- the run */
+    /* ---- the run ---- */
     struct session *session;         /* borrowed */
-    struct playhead *playhead;       /* owned: all events so far, and where the screen is */
-    struct command_log *command_log; /* owned: what was done so far */
-    struct {                         /* what `:play` has started on the running ring */
-        struct scenario *scenario;   /* owned; NULL: none */
+    struct playhead *playhead;       /* owned; the event history and the position shown */
+    struct command_log *command_log; /* owned */
+    struct {                         /* the scenario started by `:play` on the running cluster */
+        struct scenario *scenario;   /* owned; may be NULL */
         char name[PROMPT_LINE_BYTES];
     } started;
     struct breakpoint breakpoint;
     struct pending pending;
     struct lesson lesson;
-    struct comparison *comparison; /* owned; NULL: there is one world */
-    int64_t present_us;            /* cluster time now, wherever the screen is looking */
-    bool is_up_to_date;            /* all that happened by then is in the history */
-    bool is_live;                  /* false: a recording is shown, which is always in the past */
-    bool is_loading;               /* the recording is not fully read yet */
-    bool is_seeking;               /* on the way to the time of --at */
-    bool is_readonly;              /* keys may not act on the cluster */
+    struct comparison *comparison; /* owned; the comparison cluster if it is shown, or NULL */
+    int64_t present_us;            /* current cluster time, even while the past is shown */
+    bool is_up_to_date;            /* the history has all events up to present_us */
+    bool is_live;                  /* false for a recording, which is always shown as the past */
+    bool is_loading;               /* the recording is still being loaded */
+    bool is_seeking;               /* fast-forwarding to the time of --at */
+    bool is_readonly;              /* keys may not change the cluster */
     bool is_paused;
     bool has_ended;                   /* the live run is over */
     uint32_t speed_permille;          /* of the cluster's clock; 0: automatic */
-    uint32_t playback_speed_permille; /* for playing the past; 0: automatic */
-    struct pace pace;                 /* as last given to the engine */
+    uint32_t playback_speed_permille; /* playback speed; 0: automatic */
+    struct pace pace;                 /* as last sent to the engine */
 
-    /* ---- what is shown */
-    const struct view *view;                  /* the present, or the past at the playhead */
-    int64_t now_us;                           /* its cluster time */
-    const struct page_set *page_set;          /* the pages that this run has */
-    const char *page_name;                    /* of the full page; a string that lasts */
-    const struct page *overlay[OVERLAYS_MAX]; /* sheets and dialogs, the last one on top */
+    /* ---- the view ---- */
+    const struct view *view;         /* the present, or the past at the playhead */
+    int64_t now_us;                  /* cluster time of `view` */
+    const struct page_set *page_set; /* the pages available in this run */
+    const char *page_name;           /* name of the full page; static storage */
+    /* Stack of open sheets and dialogs; the last is on top. */
+    const struct page *overlay[OVERLAYS_MAX];
     int overlay_count;
     uint8_t selected; /* node, always < nodes */
     struct incident_cursor incident_cursor;
-    struct history_cursor *page_cursor; /* owned: for pages that look at another moment */
+    struct history_cursor *page_cursor; /* owned; history cursor for pages that show another time */
 
-    /* ---- the last key, and for some seconds the answer to it */
+    /* ---- the last key and the status message ---- */
     int key;                                   /* enum code */
     char status_message[STATUS_MESSAGE_BYTES]; /* "" for none */
-    bool status_is_error;                      /* it is a refusal */
-    bool status_is_echo; /* it only repeats the command: shown briefly, and any warning replaces it
-                          */
+    bool status_is_error;
+    bool status_is_echo; /* only echoes the command: shown briefly, and replaced by any warning */
     int64_t status_shown_us;
 
-    /* ---- the screen; times are real time */
-    struct cells *cells;    /* owned; as drawn last */
+    /* ---- the screen; times are real time ---- */
+    struct cells *cells;    /* owned; the last frame */
     struct asciicast *cast; /* borrowed; NULL: the screen is not recorded */
     struct {
         int row, col;
     } panel_at[NODES_MAX]; /* where the main page last drew each node */
     int rows, cols;
     bool ascii;
-    bool is_too_small;   /* the last frame could not show the ring */
-    bool shows_welcome;  /* no key was pressed yet: suggest some */
-    bool needs_redraw;   /* the screen must be drawn again */
+    bool is_too_small;  /* the last frame had no space for the cluster */
+    bool shows_welcome; /* no key has been pressed yet, so suggest some */
+    bool needs_redraw;
     int64_t real_us;     /* now */
-    int64_t drawn_us;    /* of the last frame */
-    int64_t polled_us;   /* when events were last taken */
-    int64_t playback_us; /* up to which the past has been played */
+    int64_t drawn_us;    /* time of the last frame */
+    int64_t polled_us;   /* when events were last polled */
+    int64_t playback_us; /* when the playback last advanced */
 
-    /* ---- ending, and what runs besides the keyboard */
-    bool should_exit; /* ends the frame loop */
+    /* ---- exit and run control ---- */
+    bool should_exit; /* ends the main loop */
     int exit_code;
     struct next_run *next;     /* this run, and the one that replaces it */
-    bool is_scenario_finished; /* this ring's own scenario has reached its last page */
+    bool is_scenario_finished; /* the run's initial scenario has reached its last page */
     bool can_quit;             /* the display has a shell to return to */
     bool is_scripted;          /* keys come from a file */
 
-    /* ---- from here on, members are kept when another run begins */
-    int script_rows, script_cols; /* the size that a script has asked for; 0: none */
+    /* ---- the following members persist across runs ---- */
+    int script_rows, script_cols; /* size requested by a key script, or 0 */
     enum theme theme;
-    bool is_theme_chosen; /* else the display may choose one */
+    bool is_theme_chosen; /* if false, the display may choose the theme */
 };
 
-/* Is the first page the full page? */
+/* Returns true if the current full page is the main page. */
 static inline bool dashboard_is_home(const struct dashboard *d) {
     return text_equal(d->page_name, HOME_PAGE_NAME);
 }
 
-/* The present, even while the screen shows the past. */
+/* Returns the view of the present, even while the screen shows the past. */
 static inline const struct view *dashboard_present(const struct dashboard *d) {
     return history_newest(&d->playhead->history);
 }
 
-/* The state of the selected node at the moment that is shown; it lives in d->view. */
+/* Returns the selected node's state in d->view. */
 static inline const struct state_node *dashboard_selected(const struct dashboard *d) {
     return &d->view->state->node[d->selected];
 }
 
-/* Returns the event of this number, which the history must still have. */
+/* Returns event `number`, which must still be in the history. */
 static inline struct event dashboard_event(const struct dashboard *d, size_t number) {
     struct event event;
     return *history_get(&d->playhead->history, number, &event);
 }
 
-/* Stores the current step of the scenario in *out.  Returns false if no scenario is playing. */
+/* Stores the scenario's current step in *out.  Returns false if no scenario is running. */
 static inline bool dashboard_scenario_step(const struct dashboard *d, struct runner_page *out) {
     return runner_page(&d->session->runner, d->present_us, out);
 }
 
-/* Is a scenario playing? */
 static inline bool dashboard_is_running_scenario(const struct dashboard *d) {
     struct runner_page unused;
     return dashboard_scenario_step(d, &unused);
 }
 
-/* Returns the scenario that `:play` has started, or else the run's own; NULL if there is none. */
+/* Returns the scenario started by `:play`, else the run's initial scenario, else NULL. */
 static inline const struct scenario *dashboard_scenario(const struct dashboard *d) {
     return d->started.scenario != NULL ? d->started.scenario : d->session->scenario;
 }
 
-/* True if only a key would move the time that is shown. */
+/* Returns true if the displayed time does not advance on its own. */
 static inline bool dashboard_time_is_stopped(const struct dashboard *d) {
     return d->playhead->is_past ? !d->playhead->is_playing : d->is_paused || d->has_ended;
 }
 
-/* Is a page of a lesson on the screen?  If so, *out is that page. */
+/* Returns true, and sets *out, if a lesson page is shown. */
 bool dashboard_lesson_page(const struct dashboard *d, struct runner_page *out);
-/* Is a page of a lesson on the screen? */
 bool dashboard_shows_lesson(const struct dashboard *d);
 
-/* Do the nodes keep logs, rather than just write to stderr? */
+/* Returns true if the nodes have log files rather than just stderr. */
 bool dashboard_has_logs(const struct dashboard *d);
 
-/* May a key act on the ring?  If not, the answer says why. */
+/* Returns true if keys may change the cluster; otherwise shows the reason as an error. */
 bool dashboard_may_act(struct dashboard *d);
-/* Why no key can act on the ring here; NULL: it can. */
+/* Returns the reason why keys may not change the cluster, or NULL if they may. */
 const char *dashboard_readonly_reason(const struct dashboard *d);
 
 /* Updates `view` and `now_us` after the playhead or the present has moved. */
 void dashboard_update_view(struct dashboard *d);
-/* Cluster time of the newest event, or of the present. */
+/* Returns the cluster time of the present, or of a recording's newest event. */
 int64_t dashboard_newest_us(const struct dashboard *d);
-/* The number of events up to the time that is shown. */
+/* Returns the number of events up to the displayed time. */
 size_t dashboard_shown_events(const struct dashboard *d);
 
-/* Ends the dashboard with the exit code of this signal; 0 does nothing. */
+/* Exits the dashboard with the exit code for `signal`.  Does nothing if it is 0. */
 void dashboard_end_by_signal(struct dashboard *d, int signal);
 
-/* Walks over the events up to the time that is shown, but not over messages and renewals of leases.
- * Begin with *at = 0.  False: there are no more.  (session/history.h has other searches.) */
+/* Iterates over the events up to the displayed time, skipping messages and lease renewals.  Start
+ * with *at = 0.  Returns false at the end.  See session/history.h for other searches. */
 static inline bool dashboard_next_event(const struct dashboard *d, size_t *at, struct event *out) {
     *at = history_find(&d->playhead->history, HISTORY_CHANGES, *at, HISTORY_FORWARD, out) + 1;
     return *at <= dashboard_shown_events(d);

@@ -4,4 +4,4 @@
 enum {
     PROMPT_LINE_BYTES = 200,
     STATUS_MESSAGE_BYTES = 200
-}; /* a line at the prompt, and the answer to it */
+}; /* a prompt line and a status message */

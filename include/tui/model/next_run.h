@@ -1,5 +1,5 @@
-/* The run that is shown, and the one that replaces it.  Where a function returns false, the run
- * goes on and the answer says why. */
+/* Prepares the dashboard's first run, and the runs that replace it.  A function that returns false
+ * shows an error, and the current run continues. */
 #pragma once
 
 #include <stdbool.h>
@@ -14,32 +14,34 @@
 struct dashboard;
 
 struct next_run {
-    const struct tui_options *command_line; /* the command line */
-    struct tui_options options; /* `given` with this run's scenario, settings and outputs */
-    char scenario_name[PROMPT_LINE_BYTES]; /* the scenario, unless it is that of the command line */
-    char *operand;                         /* points to it */
-    char trace[4096];                      /* NAME-2 for the second run, and so on */
-    int number;                            /* from 1 */
-    bool is_starting;                      /* the dashboard closes, and this run begins */
-    bool is_restart;                       /* a restart */
-    bool is_from_examples;                 /* its file's settings beat the command line's */
-    struct settings chosen;                /* the command line's, with the program chosen last */
+    const struct tui_options *command_line;
+    struct tui_options options; /* `command_line` with this run's scenario, settings and outputs */
+    /* The scenario's name, unless it came from the command line. */
+    char scenario_name[PROMPT_LINE_BYTES];
+    char *operand;    /* points to `scenario_name` */
+    char trace[4096]; /* NAME-2 for the second run, and so on */
+    int number;       /* from 1 */
+    bool is_starting; /* set when the dashboard closes to start this run */
+    bool is_restart;
+    bool is_from_examples;  /* chosen from the examples; its settings override the command line's */
+    struct settings chosen; /* the command line's settings, with the most recently chosen program */
     bool has_comparison;
-    struct settings comparison; /* of the second world, or the one chosen last; or none is given */
+    /* Settings of the current or last chosen comparison cluster; may be empty. */
+    struct settings comparison;
 
-    /* Loaded and checked before the previous run ends. */
+    /* Loaded and validated before the previous run ends. */
     struct diagnostics diagnostics;
-    struct trace_header header; /* not of a recording */
-    struct scenario *scenario;  /* from malloc; NULL: none */
+    struct trace_header header; /* unused for a recording */
+    struct scenario *scenario;  /* owned; may be NULL */
 };
 
 /* Prepares the first run from the command line.  Returns an exit code, and prints errors on stderr.
  */
 int next_run_first(struct next_run *self, const struct tui_options *command_line);
-/* Its scenario's file or name; NULL: none, or that of --scenario. */
+/* Returns the scenario's file or name, or NULL if there is none or it came from --scenario. */
 const char *next_run_source(const struct next_run *self);
-/* Replaces the run by a scenario; only seed, engine and the user's program are kept. */
+/* Replaces the run with a scenario, keeping only the seed, the engine and the user's program. */
 bool next_run_open(struct dashboard *d, const char *name);
-/* Restarts with the same seed and these settings (NULL: none) over the run's own.  A scenario that
- * `:play` is playing becomes the new run's. */
+/* Restarts with the same seed, applying `overrides` unless it is NULL.  A scenario running through
+ * `:play` becomes the new run's scenario. */
 bool next_run_restart(struct dashboard *d, const struct settings *overrides);

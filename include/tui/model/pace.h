@@ -9,17 +9,17 @@
 #pragma once
 
 enum { PACE_HOP_US = 400000, PACE_SLOW_HOP_US = 1000000, PACE_WAIT_US = 500000 };
-enum { PACE_ROUND_US = 1250000, PACE_QUICK_ROUND_US = 500000 }; /* once round the ring */
+enum { PACE_ROUND_US = 1250000, PACE_QUICK_ROUND_US = 500000 }; /* one round of the ring */
 enum { SPEED_MIN_PERMILLE = 10, SPEED_MAX_PERMILLE = 10000 };
 
 struct pace {
-    uint32_t permille; /* now */
-    int64_t change_us; /* `next_permille` applies from here on; TIME_NEVER */
+    uint32_t permille; /* current speed */
+    int64_t change_us; /* when `next_permille` takes over, or TIME_NEVER */
     uint32_t next_permille;
 };
 
-/* The speed that suits this state, and its next change.
- * hurries   double the speed while nothing happens for PACE_WAIT_US and no node leads.  Not for
- *           threads: the machine's delays would double, too
- * shown_us  the real time that a hop is to take */
+/* Returns the automatic speed for `state`, and its next change.  `shown_us` is the real time that
+ * one hop should take.  `may_speed_up` allows double speed while there is no leader and nothing
+ * happens for PACE_WAIT_US; do not use it with threads, where scheduling delays would double
+ * too. */
 struct pace pace_of(const struct state *state, int64_t now_us, bool may_speed_up, int64_t shown_us);

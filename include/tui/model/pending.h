@@ -1,4 +1,4 @@
-/* Faults that are aimed at the leader, and wait until there is one. */
+/* Faults that target the leader, queued until there is one. */
 #pragma once
 
 #include <stdbool.h>
@@ -13,21 +13,21 @@ enum pending_fault { PENDING_KILL, PENDING_PARTITION };
 enum { PENDING_MAX = NODES_MAX };
 
 struct pending {
-    enum pending_fault fault[PENDING_MAX]; /* each of them hits one leader, in this order */
+    enum pending_fault fault[PENDING_MAX]; /* a queue; each fault hits one leader */
     int count;
-    int64_t since_us; /* cluster time at which the first began to wait */
-    int64_t seen_us;  /* real time since which its leader is there; TIME_NEVER: none is */
+    int64_t since_us; /* cluster time at which the first fault started waiting */
+    int64_t seen_us;  /* real time at which its leader appeared, or TIME_NEVER */
 };
 
-/* Would a fault that is aimed at the leader have to wait now, and may it?  It may not in the past,
- * in a lesson, or if no leader can be elected without a repair. */
+/* Returns true if a fault that targets the leader should be queued.  Faults are not queued in the
+ * past, in a lesson, or if no leader can be elected without a repair. */
 bool pending_would_wait(const struct dashboard *d);
-/* Lets the fault wait behind the others.  Requires pending_would_wait(). */
+/* Queues a fault.  Requires pending_would_wait(). */
 void pending_add(struct dashboard *d, enum pending_fault fault);
-/* Carries out the first fault if its leader has come, or drops all that can no longer be carried
- * out.  Call it after each intake of events. */
+/* Injects the first fault once there is a leader, or drops the queue if it cannot be served.  Call
+ * it after each batch of events. */
 void pending_update(struct dashboard *d);
-/* Drops all faults that wait, and says so.  Returns false if there were none. */
+/* Drops all queued faults and shows a message.  Returns false if there were none. */
 bool pending_cancel(struct dashboard *d);
-/* Appends a sentence that tells what waits.  Requires that a fault does. */
+/* Appends a description of the queue, which must not be empty. */
 void pending_describe(const struct dashboard *d, struct text *out);

@@ -1,7 +1,8 @@
-/* A position in the history of a run, and the marks of the timeline.
+/* The displayed position in a run's history, and the timeline's marks.
  *
- * Away from the present, the screen shows the events up to the playhead while the cluster runs
- * on.  A trace that is replayed has no present. */
+ * In the past, the screen shows the events up to the playhead while the cluster keeps running.  A
+ * replayed trace has no present.
+ */
 #pragma once
 
 #include <stdbool.h>
@@ -15,7 +16,7 @@
 #include "runtime/session/history.h"
 #include "runtime/session/session.h"
 
-/* Of several in one place, the first is drawn. */
+/* If several share a column, the first is drawn. */
 enum mark {
     MARK_VIOLATION, /* or a failed expectation */
     MARK_KILL,
@@ -29,20 +30,22 @@ enum mark {
 
 enum { MARKS_BINS = 2048, MARKS_BIN_US = 5000 };
 
-/* Of several in one place, the last is drawn. */
+/* If several share a column, the last is drawn. */
 enum health { HEALTH_OK, HEALTH_OUTAGE, HEALTH_SPLIT_BRAIN };
 
-/* Marks and health in bins of time.  When the bins are full, their length doubles. */
+/* Marks and health in time bins.  The bin length doubles when the bins are full. */
 struct marks {
-    struct summary_intervals intervals; /* first, so that its callback finds the rest */
+    /* Must be first: on_interval() casts it to the enclosing struct. */
+    struct summary_intervals intervals;
     int64_t bin_us;
     uint8_t kinds[MARKS_BINS];  /* a bit for each enum mark */
     uint8_t health[MARKS_BINS]; /* enum health */
 };
 
-/* The first kind in the bins that begin in [from_us, to_us); MARK_COUNT: none. */
+/* Returns the highest-priority mark in the bins that start in [from_us, to_us), or MARK_COUNT. */
 enum mark playhead_find_mark(const struct marks *self, int64_t from_us, int64_t to_us);
-/* The worst health in the bins that begin in [from_us, to_us), or else in the one around it. */
+/* Returns the worst health in the bins that start in [from_us, to_us), or in the enclosing bin if
+ * there are none. */
 enum health playhead_find_health(const struct marks *self, int64_t from_us, int64_t to_us);
 
 struct playhead {
@@ -51,50 +54,48 @@ struct playhead {
     struct history history;
     struct marks marks;
     bool is_recording;      /* there is no present to return to */
-    bool is_past;           /* away from the present */
-    bool is_playing;        /* it moves with real time */
-    int64_t t_us;           /* where it is, … */
-    size_t event_count;     /* … after this many events */
-    size_t mark, mark_end;  /* the last jump went to event `mark`, and set folded to mark_end */
-    size_t first_violation; /* the first MARK_VIOLATION; SIZE_MAX: none */
-    int64_t last_us;        /* of the newest event */
-    struct history_cursor cursor; /* the cluster as playhead_view() has computed it last */
+    bool is_past;           /* showing the past */
+    bool is_playing;        /* advancing with real time */
+    int64_t t_us;           /* the displayed time */
+    size_t event_count;     /* number of events up to the playhead */
+    size_t mark, mark_end;  /* the last jump went to event `mark` and set event_count to mark_end */
+    size_t first_violation; /* index of the first MARK_VIOLATION, or SIZE_MAX */
+    int64_t last_us;        /* time of the newest event */
+    struct history_cursor cursor; /* cache for playhead_view() */
 };
 
 enum jump {
-    JUMP_EVENT, /* anything but the routine of messages and renewals */
-    JUMP_MARK,  /* what the timeline marks */
+    JUMP_EVENT, /* any event except messages and lease renewals */
+    JUMP_MARK,  /* a timeline mark */
 };
 
-/* Starts an empty history; `is_recording` says that it is that of a trace.  The header is borrowed.
- * Returns false if there is no memory. */
+/* Initializes an empty history.  Borrows `header`.  Returns false if out of memory. */
 bool playhead_open(struct playhead *self, const struct trace_header *header, bool is_recording);
 /* Frees the history. */
 void playhead_close(struct playhead *self);
-/* Appends an event.  If the history drops the moment that is shown, the playhead moves to the
- * oldest one that is left. */
+/* Appends an event.  If the history drops the displayed time, moves the playhead to the oldest
+ * remaining time. */
 void playhead_add(struct playhead *self, const struct event *event);
-/* Copies the marks to *out, and adds the outages and split brains up to now_us that are not final
- * yet. */
+/* Copies the marks to *out, adding the outages and split brains still ongoing at now_us. */
 void playhead_marks_until(const struct playhead *self, int64_t now_us, struct marks *out);
-/* Adds the session's events from now on. */
+/* Subscribes to the session's events. */
 void playhead_subscribe(struct playhead *self, struct session *session);
 
-/* Goes to the past at this time, or as near as the history reaches. */
+/* Seeks to t_us, or to the nearest time in the history. */
 void playhead_seek(struct playhead *self, int64_t t_us);
-/* Goes to the mark that the timeline shows for [from_us, to_us), or to from_us. */
+/* Seeks to the mark that the timeline shows for [from_us, to_us), or to from_us. */
 void playhead_seek_mark(struct playhead *self, int64_t from_us, int64_t to_us);
-/* Goes just behind the next or previous such event.  present_us is the start, unless it is in the
- * past.  False: there is none. */
+/* Seeks to just after the next or previous event or mark, starting from the playhead or, in the
+ * present, from present_us.  Returns false if there is none. */
 bool playhead_jump(struct playhead *self, enum jump to, bool forward, int64_t present_us);
-/* Goes to just before the step that caused the first violation.  For a livelock that the model
- * checker has found, it goes to where the endless cycle begins.  Returns false if there is no
- * violation, or the history has nothing before that place. */
+/* Seeks to just before the step that caused the first violation, or to the start of the cycle for a
+ * livelock found by the model checker.  Returns false if there is no violation or no earlier
+ * event. */
 bool playhead_before_violation(struct playhead *self);
-/* Returns to the present.  False: a recording has none. */
+/* Returns to the present.  Returns false for a recording, which has none. */
 bool playhead_go_to_present(struct playhead *self);
-/* Returns the cluster as it was at the playhead, which must be in the past.  The view lives in
- * self->moment. */
+/* Returns the cluster's view at the playhead, which must be in the past.  The view is stored in
+ * *self. */
 const struct view *playhead_view(struct playhead *self);
-/* `message` (that there is nothing earlier), unless something earlier was dropped. */
+/* Returns `message`, or a note that earlier events were dropped if that is the case. */
 const char *playhead_no_earlier_message(const struct playhead *self, const char *message);

@@ -1,8 +1,7 @@
-/* Progress: $XDG_STATE_HOME/ringleader/done, or the file of --set progress.
+/* Tracks finished lessons in $XDG_STATE_HOME/ringleader/done, or the file of --set progress.
  *
- * It lists the built-in scenarios that were played to their last page; other lines are kept.  With
- * --keys only --set progress is used.  If the file is unusable, progress lasts until the program
- * ends.
+ * The file lists the built-in scenarios that reached their last page; other lines are preserved.
+ * If the file is unusable, progress is kept in memory only.
  */
 #pragma once
 
@@ -13,16 +12,16 @@
 
 struct dashboard;
 
-/* Finds and reads the file.  Call it before the other functions.  A script of keys uses no file
- * unless --set progress names one, because what it sees must not depend on who runs it. */
+/* Finds and reads the file.  Call it before the other functions.  With --keys, only --set progress
+ * is used, so that a script's output does not depend on the user. */
 void progress_read(const struct tui_options *options);
-/* Was this scenario played to its last page? */
+/* Returns true if the scenario has been finished. */
 bool progress_has(const struct builtin *scenario);
-/* The index in `builtins` of the first lesson that is not done; -1: all are. */
+/* Returns the index in `builtins` of the first unfinished lesson, or -1. */
 int progress_next_lesson(void);
-/* The name of that lesson.  If all are done, the course starts over with the first. */
+/* Returns the name of the first unfinished lesson, or of the first lesson if all are finished. */
 const char *progress_lesson_to_begin(void);
-/* Notes the scenario as done.  A failure to write the file is not reported. */
+/* Records the scenario as finished.  Write errors are ignored. */
 void progress_add(const struct builtin *scenario);
-/* Forgets all progress, and removes the scenarios' names from the file; other lines stay. */
+/* Clears all progress and removes the scenario names from the file. */
 void progress_reset(struct dashboard *d);

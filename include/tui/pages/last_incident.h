@@ -1,4 +1,4 @@
-/* The story of the last incident, and the cursor in it. */
+/* The last incident as shown on the main page, and its selected step. */
 #pragma once
 
 #include <stdint.h>
@@ -7,13 +7,13 @@
 #include "core/describe/view.h"
 #include "tui/model/dashboard.h"
 
-/* The story of a view up to this time, whatever the cursor has picked.  With two worlds, the steps
- * about refused writes to the shared resource are left out: they would be mistaken for the clients'
+/* Returns the last incident of `view` up to now_us, ignoring the selection.  In compare mode, omits
+ * the steps about refused writes to the shared resource, which could be confused with the client
  * writes shown there. */
 struct incident last_incident_of_view(const struct dashboard *d, const struct view *view,
                                       int64_t now_us);
-/* The story of the last incident, up to the moment shown.  While the user has picked a step it is
- * the story as it was when picked, which would otherwise shrink on going back in time. */
+/* Returns the last incident up to the displayed time.  While a step is selected, returns the
+ * snapshot taken at selection, so that the incident does not shrink on moving back in time. */
 struct incident last_incident_shown(const struct dashboard *d);
-/* Puts the cursor on this step, or on the nearest one.  Refuses if the story is empty. */
+/* Selects the step nearest to `index`.  Shows an error if there are no steps. */
 void last_incident_select_step(struct dashboard *d, int index);

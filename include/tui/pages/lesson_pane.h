@@ -1,4 +1,4 @@
-/* The text of a lesson below the page. */
+/* The pane that shows a lesson's text below the page. */
 #pragma once
 
 #include <stdbool.h>
@@ -9,21 +9,23 @@
 #include "tui/draw/layout.h"
 #include "tui/model/dashboard.h"
 
-/* The display's button that stands for Enter while a lesson is shown. */
+/* Label of the touch button for Enter during a lesson. */
 #define LESSON_CONTINUE "continue"
 
-/* Appends the text of a page as one line.  A touch screen gets it without asides on keys. */
+/* Appends a page's text as one line.  On a touch screen, omits the hints about keys. */
 void lesson_pane_add_text(const struct runner_page *page, struct text *out);
-/* Appends the label of the button that does what the page asks for. */
+/* Appends the label of the button that performs the page's requested action. */
 void lesson_pane_name_button(const struct dashboard *d, const struct runner_page *page,
                              struct text *out);
-/* Returns whether a lesson's page describes the screen, so that it needs no other hint. */
+/* Returns true if a lesson page describes the screen, so that no other hint is needed. */
 bool lesson_pane_explains(const struct dashboard *d);
-/* Rows for the lesson's page, the same for all of up to three lines; 0: there is none. */
+/* Returns the pane's height, which is the same for all pages of up to three lines, or 0 without a
+ * lesson. */
 int lesson_pane_rows(const struct dashboard *d);
-/* What the reader of a lesson should do.  True: return to it first (lesson_is_off_track()). */
+/* Appends what the user should do next.  Returns true if that is to return to the lesson
+ * (lesson_is_off_track()). */
 bool lesson_pane_describe_prompt(const struct dashboard *d, const struct runner_page *page,
                                  struct text *out);
-/* Draws the lesson's page and its request, if a lesson plays.  If the text does not fit, its last
- * row asks for a larger window instead. */
+/* Draws the lesson's page and prompt, if a lesson is running.  If the text does not fit, the last
+ * row asks for a larger window. */
 void lesson_pane_draw(struct dashboard *d, const struct layout *layout, struct cells *cells);

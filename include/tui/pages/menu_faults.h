@@ -1,4 +1,4 @@
-/* The menu of further faults for the selected node. */
+/* The menu of additional faults for the selected node. */
 #pragma once
 
 #include <stdint.h>
@@ -7,20 +7,18 @@
 
 struct dashboard;
 
-/* The menu while it is filled. */
+/* Context for filling the menu. */
 struct fault_menu {
     const struct view *view;
-    uint8_t node;      /* the selected one */
-    uint8_t leader;    /* of several, the selected one is preferred; may be NODE_NONE */
-    struct menu *rows; /* not for subjects */
+    uint8_t node;      /* the selected node */
+    uint8_t leader;    /* prefers the selected node if several lead; may be NODE_NONE */
+    struct menu *rows; /* private; subjects must not use it */
 };
 
-/* Opens the menu. */
 void fault_menu_open(struct dashboard *d);
 
-/* Adds a statement, unless it does not suit the subject or is in force already.  It is written as
- * fault_template.offer is, and {target} is the selected node. */
+/* Adds a statement unless the subject does not support it or it would have no effect.  `pattern`
+ * has the syntax of fault_template.offer; {target} is the selected node. */
 void fault_menu_offer(const struct fault_menu *menu, const char *pattern, const char *help);
-/* Adds a setting or the beginning of a statement, which the user confirms or completes at the
- * prompt. */
+/* Adds a setting or a partial statement, which the user confirms or completes at the prompt. */
 void fault_menu_offer_prompt(const struct fault_menu *menu, const char *line, const char *help);

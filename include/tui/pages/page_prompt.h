@@ -1,4 +1,4 @@
-/* The `:` line. */
+/* The command prompt (`:`). */
 #include <stdbool.h>
 #include <sys/stat.h>
 
@@ -7,20 +7,21 @@
 
 #pragma once
 
-/* A word of the `:` line that is no statement of the scenario language. */
+/* A dashboard command: a prompt command that is not a scenario statement. */
 struct prompt_command {
-    const char *word, *syntax, *help; /* help NULL: not listed */
-    /* rest: what follows the word.  False: the answer says what is wrong with it. */
+    const char *word, *syntax, *help; /* not listed if `help` is NULL */
+    /* Runs the command with its arguments.  Shows an error and returns false if they are
+     * invalid. */
     bool (*run)(struct dashboard *d, const char *rest);
-    key_handler *action;        /* instead of `run`, for a word that stands alone */
-    const char *(*name)(int i); /* the i-th name that may follow; NULL: no more */
+    key_handler *action;        /* instead of `run`, for a command without arguments */
+    const char *(*name)(int i); /* returns completion `i` for the argument, or NULL past the last */
 };
 
-/* Sets *out to the nth word of this run, counted from 0.  Returns false after the last. */
+/* Sets *out to command `nth` (from 0) of this run.  Returns false past the last. */
 bool prompt_command_at(const struct dashboard *d, int nth, struct prompt_command *out);
-/* Opens the `:` line with this text in it. */
+/* Opens the prompt with `text` already typed. */
 void prompt_begin(struct dashboard *d, const char *text);
-/* Does the same as typing this line at the prompt, and Enter. */
+/* Runs `text` as if it had been entered at the prompt. */
 void prompt_execute(struct dashboard *d, const char *text);
-/* What is wrong with the line; "" if nothing is. */
+/* Returns the current error message, or "". */
 const char *prompt_error(void);

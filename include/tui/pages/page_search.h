@@ -8,5 +8,5 @@
 
 /* Opens the dialog, which edits the `search` of the sheet on top. */
 void search_open(struct dashboard *d);
-/* Is this sheet right below the search dialog? */
+/* Returns true if `page` is directly below the search dialog. */
 bool search_is_open_on(const struct dashboard *d, const struct page *page);

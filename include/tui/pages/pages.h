@@ -1,8 +1,8 @@
-/* The list of all pages.  tui/widgets/page.h says what a page is.
+/* The list of all pages.  tui/widgets/page.h defines struct page.
  *
- * To add a page, write pages/page_NAME.c and add X(NAME) to PAGES below.  Footer, help, man
- * page, --view and the buttons follow from that (`make golden` updates the tests that show them).
- * This is a whole page.  v opens it, Up and Down scroll it, Esc closes it:
+ * To add a page, write pages/page_NAME.c and add X(NAME) to PAGES below.  The footer, help, man
+ * page, --view and buttons are generated from that; `make golden` updates their tests.  Here is a
+ * complete page, which v opens, Up and Down scroll, and Esc closes:
  *
  *     #include "core/trace/term.h"
  *     #include "tui/keys/key_navigation.h"
@@ -42,7 +42,7 @@
 
 #include "tui/widgets/page.h"
 
-/* The first page is home; the manual lists the others in this order. */
+/* The first page is the main page; the manual lists the others in this order. */
 #define PAGES(X)                                                                                   \
     X(main)                                                                                        \
     X(space_time)                                                                                  \

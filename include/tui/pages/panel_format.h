@@ -1,4 +1,4 @@
-/* Times and votes as the main page shows them. */
+/* Formats times and votes for the main page. */
 #include <stdint.h>
 #include <sys/stat.h>
 
@@ -8,11 +8,11 @@
 
 #pragma once
 
-/* "0.2 s", "12 s": so coarse that it changes calmly. */
+/* Formats a time coarsely, so that it does not flicker: "0.2 s", "12 s". */
 struct short_text panel_format_time(int64_t us);
-/* "12.3 s": the length of an outage, rounded like the failover time and the downtime. */
+/* Formats an outage with the precision of the failover time and downtime: "12.3 s". */
 struct short_text panel_format_outage(int64_t us);
-/* "●●○": a dot for each of the `need` votes, filled for those that were given.  need <= 10. */
+/* Formats "●●○": one dot per needed vote, filled if granted.  Requires need <= 10. */
 struct short_text panel_format_vote_dots(int votes, int need);
-/* "2 of 5 votes": those of `voters` that count, of all that may vote. */
+/* Formats "2 of 5 votes": the valid votes in `voters`, out of all voting nodes. */
 struct short_text panel_format_votes(const struct state *state, struct node_set voters);

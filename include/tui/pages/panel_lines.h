@@ -17,37 +17,36 @@ enum {
 
 struct panel_line {
     char text[PANEL_LINE_BYTES];
-    struct short_text value; /* at the right end, if both fit */
+    struct short_text value; /* right-aligned, if it fits */
     enum style style, value_style, bar_style;
-    int64_t bar_part, bar_whole; /* of a bar between the two; a whole of 0: there is none */
-    bool is_quote;               /* it gets quotation marks, and may take two rows */
+    int64_t bar_part, bar_whole; /* progress bar between text and value; none if bar_whole is 0 */
+    bool is_quote;               /* drawn in quotation marks; may take two rows */
 };
 
 struct panel {
-    const struct scene *scene; /* not for subjects */
+    const struct scene *scene; /* private; subjects must not use it */
     const struct view *view;
     int64_t now_us;
     uint8_t node;
     enum node_status status;
     bool is_running; /* neither down nor paused */
     const struct state_node *state;
-    const struct view_report *report; /* what a program has said about itself */
-    int cols;                         /* of a line */
+    const struct view_report *report; /* the status that a program has reported */
+    int cols;                         /* line width */
 
     int count;
     struct panel_line line[PANEL_LINES_MAX];
-    int detail;                /* the index of the line with its lease, its vote or its trouble */
-    const char *role;          /* in its heading; NULL: the usual word */
-    struct short_text warning; /* on its bottom edge, or "" */
+    int detail;                /* index of the line with the lease, vote or problem */
+    const char *role;          /* shown in the heading; NULL: the default */
+    struct short_text warning; /* shown on the bottom edge, or "" */
 };
 
-/* Adds a line and returns it.  A panel shows its first lines, as many as it has space for. */
+/* Appends a line and returns it.  A panel shows as many of its first lines as fit. */
 struct panel_line *panel_add(struct panel *panel, enum style style, const char *text);
 
-/* Returns the panel of a node, with all of its lines worded for `cols` columns. */
+/* Returns a node's panel, with its lines formatted for `cols` columns. */
 struct panel panel_of(const struct scene *scene, uint8_t node, int cols);
-/* Returns the style for the age of the last heartbeat: a warning if a node that waits for the next
- * one has waited too long. */
+/* Returns the style for the age of the last heartbeat: a warning if the next one is overdue. */
 enum style panel_heartbeat_style(const struct panel *panel, int64_t age_us);
 /* Returns the short label of a heartbeat: "♥", or "hb" in ASCII. */
 const char *panel_heart(const struct panel *panel);

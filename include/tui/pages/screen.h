@@ -4,7 +4,7 @@
 #include "tui/draw/layout.h"
 #include "tui/model/dashboard.h"
 
-/* The rows of the screen at its current size. */
+/* Computes the layout for the current screen size. */
 void screen_layout(const struct dashboard *d, struct layout *out);
 /* Draws everything into d->cells, at d->rows x d->cols; any size from 1x1 works. */
 void screen_draw(struct dashboard *d);

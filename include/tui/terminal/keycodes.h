@@ -1,11 +1,11 @@
-/* The codes of keys, and their names. */
+/* Key codes and their names. */
 #pragma once
 
 #include <stddef.h>
 
 #include "core/base/text.h"
 
-/* Keys that have no character: symbol, name, and the code that curses has for it. */
+/* Keys without a character: symbol, name, curses code. */
 #define FUNCTION_KEYS(X)                                                                           \
     X(BACKTAB, "S-Tab", KEY_BTAB)                                                                  \
     X(UP, "Up", KEY_UP)                                                                            \
@@ -21,7 +21,7 @@
     X(F10, "F10", KEY_F(10))                                                                       \
     X(RESIZE, "Resize", KEY_RESIZE)
 
-/* An ASCII character is its own code, and so is a control character. */
+/* ASCII characters, including control characters, are their own codes. */
 enum code {
     CODE_NONE = 0,
     CODE_TAB = '\t',
@@ -34,7 +34,7 @@ enum code {
     CODE_PASTE_BEGIN, /* bracketed paste: what follows is text, never keys */
     CODE_PASTE_END,
     CODE_OTHER,
-    CODE_LOST, /* no key: the terminal is gone for good */
+    CODE_LOST, /* not a key: the terminal is gone */
 #define X(symbol, name, curses) CODE_##symbol,
     FUNCTION_KEYS(X)
 #undef X
@@ -46,7 +46,7 @@ struct term_key {
     int row, col; /* of CODE_MOUSE, 0-based */
 };
 
-/* The names of keys that are not characters, as scripts and `wait key` write them. */
+/* Names of non-character keys, as written in scripts and `wait key`. */
 enum { CODE_NAME_COUNT = 21 };
 extern const struct code_name {
     const char *name;

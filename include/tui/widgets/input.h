@@ -1,4 +1,4 @@
-/* The dialog in which a line is typed.  Only one line is edited at a time. */
+/* The text input dialog.  Only one line is edited at a time. */
 #pragma once
 
 #include <stdbool.h>
@@ -11,7 +11,7 @@
 /* Opens a PAGE_INPUT that edits this line; `changed` is called after each edit. */
 void input_open(struct dashboard *d, const struct page *page, struct line *edited,
                 void (*changed)(struct dashboard *d));
-/* Types a character.  False: no line is being edited. */
+/* Inserts a character.  Returns false if no line is being edited. */
 bool input_type(struct dashboard *d, int code);
 /* The keys that edit the line; every PAGE_INPUT has them. */
 extern const struct key input_keys[];

@@ -1,4 +1,5 @@
-/* A key: one row of a table, from which the footer, the help and the dispatch of keys follow. */
+/* Key bindings.  The footer, the help and key dispatch are all generated from tables of struct
+ * key. */
 #pragma once
 
 #include <stdbool.h>
@@ -9,19 +10,19 @@ struct dashboard;
 enum { KEYS_MAX = 128, KEY_CODES_MAX = 128 };
 #define KEYS_SCROLL_ALIASES "PgUp PgDn Home End Space k j WheelUp WheelDown"
 
-/* What a key does.  d->key tells which one was pressed. */
+/* A key handler.  d->key is the key that was pressed. */
 typedef void key_handler(struct dashboard *d);
 
 enum key_flags {
-    KEY_CHANGES_CLUSTER = 1 << 0, /* changes the cluster: action_prepare() comes first */
+    KEY_CHANGES_CLUSTER = 1 << 0, /* action_prepare() is called first */
     KEY_PINNED = 1 << 1,          /* a narrow footer drops other keys first */
     KEY_NEEDS_SHELL = 1 << 2,     /* returns to the shell: exists only if display_can_quit() */
-    KEY_WRITES_FILE = 1 << 3,     /* may write a file: a scenario cannot make Enter press it */
+    KEY_WRITES_FILE = 1 << 3,     /* may write a file, so a scenario cannot make Enter press it */
     KEY_ESSENTIAL = 1 << 4,       /* always in the footer of the main page, if the user may act */
-    KEY_NAMES_NODE = 1 << 5,      /* the footer adds the selected node to its word */
+    KEY_NAMES_NODE = 1 << 5,      /* the footer appends the selected node's name */
 };
 
-/* When a key works, or is shown in the footer. */
+/* Conditions under which a key works, or is shown in the footer. */
 enum key_condition {
     IF_ALWAYS,
     IF_PRESENT,
@@ -29,46 +30,47 @@ enum key_condition {
     IF_PAST_PLAYING,
     IF_PAST_STOPPED,
     IF_BUILTIN,
-    IF_PROCESSES, /* the nodes run a command, and ... */
-    IF_STDERR,    /* ... only write to stderr, or ... */
-    IF_LOGS,      /* ... keep logs */
+    IF_PROCESSES, /* the nodes run a command */
+    IF_STDERR,    /* the nodes run a command and have only stderr */
+    IF_LOGS,      /* the nodes have log files */
     IF_PACKETS,
-    IF_POLLED, /* the nodes are those of a real system or a service */
+    IF_POLLED, /* a real system or a service */
     IF_NOT_POLLED,
     IF_CAN_RESTART,
-    IF_CAN_COMPARE, /* with a second cluster */
+    IF_CAN_COMPARE, /* a comparison cluster is possible */
     IF_CAN_SET_SPEED,
     IF_CAN_PAUSE,
     IF_CAN_RESUME,
     IF_CAN_STEP,
-    IF_LEADER, /* or a fault can wait for one */
+    IF_LEADER, /* there is a leader, or a fault can wait for one */
     IF_ANY_DOWN,
     IF_CUT,
-    IF_NODE_RUNS, /* the selected one */
+    IF_NODE_RUNS, /* the selected node is running */
     IF_NODE_PAUSED,
 };
 
-/* One row of a table of keys.  A table ends with { 0 }. */
+/* One key binding.  A table ends with { 0 }. */
 struct key {
     const char *label; /* names of keys as in scripts: "Z X", "Up Down", "1-9" */
     key_handler *press;
-    const char *footer_text; /* for the footer; NULL: not there */
-    const char *help; /* for the help, at most 26 columns unless the rank is 0; NULL: not there */
-    const char *aliases;          /* more keys that do the same, but are not in the label */
-    int rank;                     /* order in the footer and the help: the lowest first */
+    const char *footer_text; /* text in the footer, or NULL to hide it */
+    /* Text in the help, or NULL to hide it; at most 26 columns unless rank is 0. */
+    const char *help;
+    const char *aliases;          /* aliases that are not in the label */
+    int rank;                     /* sort order in the footer and the help, lowest first */
     unsigned flags;               /* enum key_flags */
-    enum key_condition when;      /* the footer shows it */
-    enum key_condition available; /* otherwise neither the footer nor the help has it */
+    enum key_condition when;      /* condition for showing it in the footer */
+    enum key_condition available; /* condition for showing it in the footer or the help */
     bool (*is_useful)(
-        const struct dashboard *d); /* a further condition for the footer; may be NULL */
+        const struct dashboard *d); /* an additional condition for the footer; may be NULL */
 };
 
-/* The codes of its label and of `aliases`.  Returns their number. */
+/* Stores the key codes of `label` and `aliases`, and returns their number. */
 int key_codes(const struct key *key, int out[KEY_CODES_MAX]);
-/* Lines that d->key scrolls or moves a cursor; negative: up. */
+/* Returns the number of lines that d->key scrolls by; negative is up. */
 int key_lines(const struct dashboard *d);
 /* Returns the digit that selects a node: '1' to '9', and '0' for the tenth. */
 int key_of_node(uint8_t node);
-/* Changes *node as d->key asks: to the node of a digit, or to the next or previous one.
- * False: there is no such node, and the answer says so. */
+/* Sets *node according to d->key: a digit, or the next or previous node.  Shows an error and
+ * returns false if there is no such node. */
 bool key_to_node(struct dashboard *d, uint8_t *node);

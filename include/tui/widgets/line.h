@@ -18,6 +18,7 @@ void line_replace(struct line *self, int from, const char *text, size_t length);
 
 enum { LINE_NO_ERROR = PROMPT_LINE_BYTES }; /* a position beyond every line */
 
-/* Draws it behind a glyph, and as an error from error_at on.  Returns the first byte shown. */
+/* Draws the line after `glyph`, in the error style from error_at on.  Returns the offset of the
+ * first visible byte. */
 int line_draw(const struct line *self, char glyph, int error_at, struct rect rect,
               struct cells *cells);

@@ -1,4 +1,4 @@
-/* What a page is, and the stack of open pages.  pages/pages.h shows how to add one. */
+/* The page interface and the stack of open pages.  pages/pages.h shows how to add a page. */
 #pragma once
 
 #include <stdbool.h>
@@ -13,10 +13,10 @@
 #include "tui/widgets/line.h"
 
 enum page_kind {
-    PAGE_FULL,   /* fills the body; the keys for faults and time work on it */
-    PAGE_SHEET,  /* lies on top of a full page, until Esc or its own key closes it */
-    PAGE_DIALOG, /* lies on top, and Esc cancels it */
-    PAGE_INPUT,  /* a dialog in which text is typed; see input_open() */
+    PAGE_FULL,   /* fills the body; the fault and time keys work on it */
+    PAGE_SHEET,  /* an overlay, closed by Esc or its own key */
+    PAGE_DIALOG, /* an overlay, cancelled by Esc */
+    PAGE_INPUT,  /* a dialog for text input; see input_open() */
 };
 
 struct sheet;
@@ -25,22 +25,22 @@ typedef void page_function(struct dashboard *d, const struct layout *layout, str
 /* Only the title, and `fill` or `draw`, are required. */
 struct page {
     const char *name;  /* for --view; a PAGE_FULL must have one */
-    const char *title; /* of its keys in the manual */
+    const char *title; /* heading of its keys in the manual */
     enum page_kind kind;
-    struct key key;         /* opens it from any full page; its function is key_page */
+    struct key key;         /* opens it from any full page; the handler is key_page */
     const struct key *keys; /* its own keys; they take precedence over shared ones */
-    /* For a sheet or dialog: the keys for faults that it does not use itself close it and act. */
+    /* For a sheet or dialog: a fault key that it does not bind closes it and takes effect. */
     bool passes_fault_keys;
-    /* Adds the lines of a PAGE_SHEET that scrolls.  It is called twice for every frame. */
+    /* Adds the lines of a scrolling PAGE_SHEET.  Called twice per frame. */
     void (*fill)(const struct dashboard *d, struct sheet *sheet);
-    page_function *draw; /* for every frame; a sheet without it is drawn in the usual place */
-    /* Its key was pressed.  False: do not open it; the answer says why. */
+    page_function *draw; /* called per frame; if NULL, a sheet gets the default placement */
+    /* Called when the page's key is pressed.  Returns false, usually with an error message, to stay
+     * closed. */
     bool (*open)(struct dashboard *d);
-    void (*close)(void); /* a sheet or dialog is taken away */
-    /* A click on something that was drawn after cells_begin_clickable().  False: not handled here.
-     */
+    void (*close)(void); /* called when a sheet or dialog closes */
+    /* Handles a click on a clickable region.  Returns false if it is not handled. */
     bool (*click)(struct dashboard *d, struct click click);
-    /* What a screen reader says after a key.  NULL: all text of the page. */
+    /* Appends the text for a screen reader after a key press.  NULL: all text of the page. */
     void (*describe_for_screen_reader)(const struct dashboard *d, struct text *out);
     void *state; /* private to its file; zeroed when a run begins */
     size_t state_bytes;
@@ -48,33 +48,34 @@ struct page {
 
 /* The pages, and the keys that they share. */
 struct page_set {
-    const struct page *const *pages; /* the first is home; ends with NULL */
+    const struct page *const *pages; /* NULL-terminated; the first is the main page */
     const struct key *full_keys;     /* on every full page */
     const struct key *global_keys;   /* on every page */
 };
 
 enum { NOT_DRAWN = INT16_MAX }; /* top_max of a sheet that has just been opened */
 
-/* What is kept for every sheet until it is closed. */
+/* Per-sheet state, reset when the sheet closes. */
 struct sheet_state {
-    int top, top_max; /* the first line that is shown */
+    int top, top_max; /* first visible line, and its maximum */
     struct line search;
 };
 
-/* Makes these the pages of the run, zeroes their state and shows the first. */
+/* Installs `set`, zeroes the pages' state and shows the main page. */
 void page_reset_all(struct dashboard *d, const struct page_set *set);
-/* The page that fills the body, below all sheets and dialogs. */
+/* Returns the full page below all sheets and dialogs. */
 const struct page *page_full(const struct dashboard *d);
-/* The page that gets the keys: the topmost sheet or dialog, or else the full page. */
+/* Returns the page that receives keys: the topmost sheet or dialog, or else the full page. */
 const struct page *page_on_top(const struct dashboard *d);
-/* Shows a full page, or lays another kind on top. */
+/* Switches to a full page, or pushes a sheet or dialog. */
 void page_open(struct dashboard *d, const struct page *page);
 /* Opens the page of this name; a sheet or dialog replaces those that are open.  Returns false only
  * if there is no such page, not if the page declines to open. */
 bool page_open_named(struct dashboard *d, const char *name);
-/* Takes away the topmost sheet or dialog, if there is one. */
+/* Closes the topmost sheet or dialog, if any. */
 void page_close(struct dashboard *d);
-/* Takes away all sheets and dialogs. */
+/* Closes all sheets and dialogs. */
 void page_close_overlays(struct dashboard *d);
-/* The state of this sheet.  One that is not open gets the state that it will have. */
+/* Returns the state of a sheet.  For a sheet that is not open, returns the state that it will get
+ * on opening. */
 struct sheet_state *page_sheet_state(const struct dashboard *d, const struct page *page);

@@ -1,4 +1,4 @@
-/* `exec`: a command inside a member of a real system that is running. */
+/* The `exec` command: runs a command inside a member of a running real system. */
 #include <unistd.h>
 
 #include "cli/option_row.h"
@@ -15,15 +15,15 @@ static const struct option_row exec_options[] = {
     { 0 },
 };
 
-/* Runs a command in the sandbox of the node that the first operand names by its letter.  It
- * returns only after a usage error; otherwise the process exits with the command's exit code. */
+/* Runs a command in the sandbox of the node named by the first operand.  Returns only on a usage
+ * error; otherwise exits with the command's exit code. */
 static int exec_main(const struct options *options) {
     const char *name = options->operands[0];
     const uint8_t node = (uint8_t)((name[0] & ~32) - 'A'); /* ~32 makes a letter upper case */
     struct err_info info;
     int status = 0;
-    /* What is not a letter gives a number beyond the nodes, so an empty name is refused before
-     * name[1] is read. */
+    /* A non-letter gives an out-of-range node, so an empty name is rejected before name[1] is
+     * read. */
     if (node >= NODES_MAX || name[1] != '\0' || options->operand_count < 2)
         return setup_usage_error(
             "exec: expected a node and a command: ringleader exec B -- redis-cli info");
@@ -31,7 +31,8 @@ static int exec_main(const struct options *options) {
     const enum err err = member_exec((long)options_number(options, "run", 0), node,
                                      options->operands + 1, &status, &info);
 
-    /* We are halfway in a sandbox, so exit handlers must not run: LeakSanitizer's would hang. */
+    /* The process has partly entered the sandbox, so skip the exit handlers: LeakSanitizer's would
+     * hang. */
     _exit(err == ERR_NONE ? status : exit_code_report(err, &info));
 }
 

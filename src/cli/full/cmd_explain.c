@@ -1,4 +1,4 @@
-/* `explain`: describes log files, traces or saved results. */
+/* The `explain` command: describes log files, traces or saved results. */
 #include <stdio.h>
 
 #include "campaign/reporter.h"
@@ -63,7 +63,7 @@ static const struct option_row log_options[] = {
 
 /* ---- logs ---- */
 
-/* Answers --line: prints how the rules for logs understand the given line. */
+/* Implements --line: prints how the log rules match one line. */
 static int explain_line(const struct options *options) {
     if (options->operand_count > 0 && !text_equal(options->operands[0], "-"))
         return setup_usage_error("give either --line or `%.100s`", options->operands[0]);
@@ -97,7 +97,7 @@ static enum err print_analysis(const struct analysis *analysis, const struct opt
     return err;
 }
 
-/* Returns the exit code. */
+/* Writes the --report files.  Returns the exit code. */
 static int write_analysis_report(const struct analysis *analysis,
                                  const struct report_request *request) {
     struct text command = text_local(COMMAND_LINE_BYTES);
@@ -156,10 +156,10 @@ static int describe_traces(struct explain_input *input, const struct options *op
     return explain_traces(input, &request);
 }
 
-/* ---- the command ---- */
+/* ---- command ---- */
 
 static int describe_input(struct explain_input *input, const struct options *options) {
-    /* With logs, all that --quiet hides is the notice that a report was written. */
+    /* With logs, --quiet only hides the notice that a report was written. */
     const unsigned unmet =
         UNMET_UNLESS(TRACES, input->has_traces) | UNMET_UNLESS(LOGS, input->reader != NULL) |
         UNMET_UNLESS(VERDICT, input->reader == NULL || options_has(options, "report"));

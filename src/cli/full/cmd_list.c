@@ -1,4 +1,4 @@
-/* `list`: the tables of the program that people may want to read. */
+/* The `list` command: prints the built-in scenarios, systems, settings and other tables. */
 #include <stdio.h>
 #include <pthread.h>
 #include <stdlib.h>
@@ -32,8 +32,8 @@
 #include "core/base/require.h"
 #include "tui/reference.h"
 
-/* Returns the mark of a scenario that not every correct election passes, or "".  It parses
- * the row into *scenario. */
+/* Returns the footnote marker for a scenario that a correct election may fail, or "".  Uses
+ * *scenario as scratch space. */
 static const char *footnote_marker(const struct builtin *row, struct scenario *scenario) {
     const struct trace_header programs = { .subject = &subject_program, .elect.nodes = NODES_MAX };
     struct statement_error error;
@@ -66,13 +66,13 @@ static void list_scenarios(struct manual *out) {
                  "every correct election gives. The others suit any nodes.\n");
 }
 
-/* Lists the example programs for nodes.  The last rows of the gallery are for internal use. */
+/* Lists the example node programs, except the last entries, which are internal. */
 static void list_nodes(struct manual *out) {
     for (int i = 0; i < example_program_count - HIDDEN_EXAMPLE_PROGRAMS; i++)
         manual_row(out, example_programs[i].name, example_programs[i].title);
 }
 
-/* Lists the usual stores of a lock, with the variables in which a service finds each. */
+/* Lists the common lock stores and the environment variables that point a service to each. */
 static void list_stores(struct manual *out) {
     manual_heading(out, "Stores for the lock of your service (--store)");
     for (const char *const *name = stores_common; *name != NULL; name++) {
@@ -85,7 +85,8 @@ static void list_stores(struct manual *out) {
     }
 }
 
-/* What a system says of itself.  Asking takes a while, so a thread does that. */
+/* A query for a system's version and install command.  Queries are slow, so each runs in a
+ * thread. */
 struct system_query {
     const struct builtin *system;
     char version[300], install[300];
@@ -115,11 +116,11 @@ static void print_query_result(struct manual *out, struct system_query *query) {
     manual_row(out, query->system->name, query->system->title);
     manual_wrap(out, "   version: ", query->version);
 
-    /* This is a command to be pasted, so it stays on one line. */
+    /* Not wrapped, so that the command can be pasted. */
     print(out->out, "   install: %s\n", query->install);
 }
 
-/* Lists the real systems that can be run, each with its version and how to install it. */
+/* Lists the supported real systems with their versions and install commands. */
 static void list_systems(struct manual *out) {
     enum { PARALLEL_QUERIES = 6 };
     struct system_query queries[PARALLEL_QUERIES];
@@ -151,8 +152,7 @@ static void list_break_hints(struct manual *out) {
     manual_row(out, "term-at-once", "--only random -n 4 --quorum majority");
 }
 
-/* Lists the rules of the built-in election: when each applies, what it does, and where it is in
- * the source. */
+/* Lists the rules of the built-in election: trigger, action and source location. */
 static void list_rules(struct manual *out) {
     help_rules(out);
     list_break_hints(out);
@@ -169,7 +169,7 @@ static void list_rules(struct manual *out) {
     manual_wrap(out, "   ", PROTOCOL_ORDER);
 }
 
-/* Lists the kinds of event in a trace, each with the names of its fields. */
+/* Lists the trace event types and their fields. */
 static void list_events(struct manual *out) {
     const struct event_info *kind;
     for (int i = 0; (kind = subjects_event(i)) != NULL; i++) {
@@ -183,7 +183,7 @@ static void list_events(struct manual *out) {
 
 static const struct list {
     const char *name, *help;
-    void (*print)(struct manual *out); /* NULL: it is a file of assets/help */
+    void (*print)(struct manual *out); /* NULL: print the file of this name in assets/help */
     int width;                         /* of manual_row()'s first column */
 } lists[] = {
     { "scenarios", "built-in scenarios, which can be run by name", list_scenarios, .width = 34 },
@@ -204,15 +204,14 @@ static const struct list {
     { 0 },
 };
 
-/* Gives the name and summary of the nth list, from 0.  Returns false after the last. */
+/* Gets the name and summary of list `nth` (from 0).  Returns false past the last list. */
 static bool list_name(int nth, const char **word, const char **help) {
     *word = lists[nth].name;
     *help = lists[nth].help;
     return *word != NULL;
 }
 
-/* Prints the list that the operand names, or the names of all lists if there is no operand.
- * Returns the exit code. */
+/* Prints the list named by the operand, or the names of all lists. */
 static int list_main(const struct options *options) {
     const struct list *list = lists;
     struct pager pager;

@@ -1,4 +1,5 @@
-/* `new`: a node program to start from, a copy of a scenario, or a subclass of a real system. */
+/* The `new` command: creates a node program template, a copy of a scenario, or a subclass of a real
+ * system. */
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
@@ -17,10 +18,9 @@
 #include "systems/subject/session/systems.h"
 #include "systems/adapters.h"
 
-/* Prints the template of a node program, with `path`, the file being written, in place of every
- * NAME. */
+/* Prints the node program template, replacing every NAME with `path`. */
 static void print_template(FILE *out, const char *path) {
-    /* The template is the gallery's entry "new", which is always there. */
+    /* The example program "new" always exists. */
     const char *at = example_program_find("new")->bytes;
     struct text expanded = text_local(16000);
     for (const char *next; (next = strstr(at, "NAME")) != NULL; at = next + strlen("NAME")) {
@@ -32,7 +32,7 @@ static void print_template(FILE *out, const char *path) {
     print_lines(out, expanded.data);
 }
 
-/* Sets *out to the text of the built-in scenario that a file NAME.ring is named after. */
+/* Sets *out to the text of the built-in scenario `name`. */
 static enum err find_scenario(const char *path, const char *name, const char **out,
                               struct err_info *info) {
     const struct builtin *scenario =
@@ -47,10 +47,11 @@ static enum err find_scenario(const char *path, const char *name, const char **o
     return ERR_NONE;
 }
 
-/* Sets *out to the text of a subclass, for a file NAME.py. */
+/* Sets *out to the source of a subclass of `system`, to be saved as NAME.py. */
 static enum err find_subclass(const struct builtin *system, const char *name, const char **out,
                               struct err_info *info) {
-    /* Python looks beside a script first, and drivers are named after their systems. */
+    /* Python searches the script's folder first, and client libraries are named after their
+     * systems. */
     if (text_equal(name, "ringleader") || system_find(name) != NULL || store_find(name) != NULL)
         return err_describe(info, ERR_USAGE,
                             "new: %s.py would hide a Python package of that name; call it my_%s.py",
@@ -59,9 +60,9 @@ static enum err find_subclass(const struct builtin *system, const char *name, co
     return systems_subclass(system, out, info);
 }
 
-/* Writes the file that the operand names, which must not exist: a subclass if a system or a store
- * is named after `--`, a copy of the built-in scenario for NAME.ring, and otherwise the template.
- * A program is made executable, with a hint on how to run it.  Returns the exit code. */
+/* Creates the file named by the operand, which must not exist: a subclass if a system or store
+ * follows `--`, a copy of the built-in scenario for NAME.ring, and otherwise the template.  Makes a
+ * program executable and prints how to run it. */
 static int new_main(const struct options *options) {
     const char *path = options->operands[0], *slash = strrchr(path, '/');
     const char *base = slash != NULL ? slash + 1 : path, *dot = strrchr(base, '.');

@@ -1,4 +1,5 @@
-/* `survey`: plays each fault once on a real system or a service, and says what it costs. */
+/* The `survey` command: injects each fault once into a real system or a service, and measures the
+ * impact. */
 #include <limits.h>
 #include <string.h>
 
@@ -40,7 +41,7 @@ static const struct option_row survey_options[] = {
     { 0 },
 };
 
-/* Each of these returns EXIT_PASS, or the exit code of an error that it has printed. */
+/* The following functions return EXIT_PASS, or print an error and return its exit code. */
 
 static int make_header(const struct options *options, struct trace_header *out) {
     if (!systems_match(&options->settings.programs))

@@ -1,4 +1,4 @@
-/* `test`: searches for a failure, until it finds one or the time is up. */
+/* The `test` command: searches for a failure until one is found or the time is up. */
 #include <string.h>
 
 #include "harness/test_suite/test_search.h"
@@ -28,11 +28,11 @@
 #include "systems/subject/trace/setup.h"
 
 #define SIMULATED_TIME_S 30
-#define FIRST_RUN_TIME_S 300 /* without --time, so that even a busy machine completes one run */
+#define FIRST_RUN_TIME_S 300 /* limit without --time; lets even a busy machine complete one run */
 #define CLUSTERS_TIME_MINUTES 10
-#define CLUSTERS_TIME_PERIODS 60 /* of --every, if that is longer */
+#define CLUSTERS_TIME_PERIODS 60 /* multiples of --every, used if that is longer */
 
-/* The model checker counts time in ticks of its own, so these mean nothing to it. */
+/* Settings that the model checker ignores, because it counts time in abstract ticks. */
 #define TIMING_SETTINGS                                                                            \
     (SETTING_BIT(HOP) | SETTING_BIT(HEARTBEAT) | SETTING_BIT(LEASE) | SETTING_BIT(VOTE_TIMEOUT) |  \
      SETTING_BIT(PRE_VOTE_INTERVAL) | SETTING_BIT(HOP_TIMEOUT) | SETTING_BIT(DRIFT) |              \
@@ -81,9 +81,9 @@ static bool is_real_time(const struct options *options) {
     return subject_select(&options->settings)->runs_in_real_time;
 }
 
-/* ---- the request ---- */
+/* ---- request ---- */
 
-/* By default they are all numbers that include the voters. */
+/* Returns the range of cluster sizes.  The default is every size that includes all voters. */
 static struct number_range read_nodes(const struct options *options) {
     const struct node_set voters = options->settings.programs.voters;
     struct number_range nodes = options_value(options, "nodes").range;
@@ -113,7 +113,7 @@ static unsigned read_permanent_faults(const struct options *options) {
     return is_enabled ? PERMANENT_YES : PERMANENT_NO;
 }
 
-/* What ends by itself has no limit. */
+/* Returns the default time limit, or TIME_NEVER for a search that ends by itself. */
 static int64_t default_time_us(const struct options *options, const struct test_request *request) {
     const bool has_random = (request->searches >> SEARCH_RANDOM & 1) != 0;
     if (has_random ? request->has_seeds : __builtin_popcount(request->searches) == 1)
@@ -148,9 +148,10 @@ static struct test_request read_request(const struct options *options) {
     return request;
 }
 
-/* ---- each of these returns EXIT_PASS, or the exit code of an error that it has printed ---- */
+/* ---- validation: each function returns EXIT_PASS, or prints an error and returns its exit code
+ * ---- */
 
-/* A trace that cannot be written is refused now, and not after a long search. */
+/* Rejects an unwritable trace path now rather than after a long search. */
 static int check_trace(const struct options *options) {
     const char *path = options_text(options, "trace");
     if (path == NULL || text_equal(path, "-") || strchr(path, '%') != NULL)
@@ -163,7 +164,7 @@ static int check_trace(const struct options *options) {
     return exit_code_report(err, &info);
 }
 
-/* Each must be one line with a JSON object that has a "type". */
+/* Checks that each --tell message is a one-line JSON object with a "type". */
 static int check_messages(const struct test_request *request) {
     for (int i = 0; i < request->message_count; i++) {
         const char *text = request->messages[i];
@@ -210,7 +211,7 @@ static int prepare_simulation(const struct options *options, struct test_request
     if (code != EXIT_PASS)
         return code;
 
-    /* The inequalities between the timers depend on the number of nodes. */
+    /* Validate every cluster size, because the constraints between the timers depend on it. */
     settings.specified |= SETTING_BIT(NODES) | SETTING_BIT(ENGINE);
     settings.engine = ENGINE_SIM;
     for (settings.nodes = (uint8_t)request->nodes.last; settings.nodes >= request->nodes.first;
@@ -223,7 +224,7 @@ static int prepare_simulation(const struct options *options, struct test_request
     return EXIT_PASS;
 }
 
-/* ---- the command ---- */
+/* ---- command ---- */
 
 static unsigned unmet_needs(const struct options *options, const struct test_request *request) {
     const struct subject *subject = subject_select(&options->settings);

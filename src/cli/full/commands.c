@@ -1,4 +1,4 @@
-/* Makes the table of all commands. */
+/* Defines the table of all subcommands. */
 #include "cli/full/commands.h"
 
 #include <stddef.h>

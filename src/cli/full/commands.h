@@ -1,9 +1,9 @@
-/* The commands of the full program.
+/* The subcommands of the full build.
  *
  * To add a command, write src/cli/full/cmd_NAME.c and add X(NAME) to SUBCOMMANDS below.  Parsing,
- * --help, the man page and shell completions follow from that; `make golden` updates the tests that
- * show them.  assets/help/NAME.txt has the sentence and the examples with which its --help
- * begins.  This is a whole command:
+ * --help, the man page and shell completions are generated from that; `make golden` updates their
+ * tests.  assets/help/NAME.txt holds the introduction and examples of its --help.  A complete
+ * example:
  *
  *     #include "cli/parse.h"
  *     #include "cli/subcommands.h"
@@ -12,7 +12,7 @@
  *     #include "runtime/session/trace_source.h"
  *
  *     static const struct option_row head_options[] = {
- *         { "limit", "N", "at most so many events", TAKES_NUMBER, .max = 1000, .preset = "10" },
+ *         { "limit", "N", "number of events", TAKES_NUMBER, .max = 1000, .default_value = "10" },
  *         { 0 },
  *     };
  *

@@ -15,8 +15,7 @@
 #include "runtime/io/print.h"
 #include "systems/adapters.h"
 
-/* Prints prefix + word as a completion, if it begins with what has been typed.  `help` follows
- * after a tab, unless it is NULL. */
+/* Prints prefix + word if it starts with `typed`.  Appends a tab and `help` unless that is NULL. */
 static void offer(const char *typed, const char *prefix, const char *word, const char *help) {
     char candidate[400];
     snprintf(candidate, sizeof candidate, "%s%s", prefix, word);
@@ -30,7 +29,7 @@ static void offer_builtins(const char *typed, const struct builtin *rows, int co
         offer(typed, "", rows[i].name, rows[i].title);
 }
 
-/* The option that `word` names, up to any "=", if it takes a value; else NULL. */
+/* Returns the option named by `word` (up to any "=") if it takes a value, or NULL. */
 static const struct option_row *option_with_value(const struct subcommand *command,
                                                   const char *word) {
     const struct option_row *row =
@@ -38,8 +37,8 @@ static const struct option_row *option_with_value(const struct subcommand *comma
     return row != NULL && row->argument[0] != '\0' ? row : NULL;
 }
 
-/* Offers the values that an option can have.  value_offset is where the value begins in `typed`,
- * which may be "--option=value".  Returns what the shell should complete by itself as well. */
+/* Offers an option's values.  `value_offset` is the start of the value in `typed`, which may be
+ * "--option=value". */
 static enum completion offer_values(const struct option_row *row, const char *typed,
                                     size_t value_offset) {
     const char *words[OPTION_CHOICES_MAX];
@@ -47,7 +46,7 @@ static enum completion offer_values(const struct option_row *row, const char *ty
     snprintf(prefix, sizeof prefix, "%.*s", (int)value_offset, typed);
     for (int i = 0, count = option_row_choices(row, words); i < count; i++)
         offer(typed, prefix, words[i], NULL);
-    if (text_equal(row->argument, "SETTINGS")) { /* quorum=majority,lea */
+    if (text_equal(row->argument, "SETTINGS")) { /* e.g. quorum=majority,lea */
         struct completions found = { .count = 0 };
         completion_find(SYNTAX_SETTINGS, typed + value_offset, strlen(typed + value_offset),
                         NODES_MAX, &found);
@@ -60,7 +59,7 @@ static enum completion offer_values(const struct option_row *row, const char *ty
     return is_path ? COMPLETE_FILES : COMPLETE_NOTHING;
 }
 
-/* Offers the names of settings, or the values of one, after the last comma of a --set. */
+/* Offers setting names or values for the item after the last comma of a --set. */
 static enum completion offer_settings(const struct subcommand *command, const char *typed,
                                       size_t value_offset) {
     const char *comma = strrchr(typed, ',');
@@ -82,15 +81,14 @@ static enum completion offer_settings(const struct subcommand *command, const ch
     return COMPLETE_NOTHING;
 }
 
-/* Offers the operands of a command, and the names of commands if is_first says that this is the
- * first word.  Returns what the shell should complete by itself as well. */
+/* Offers a command's operands, and also the command names if `is_first`. */
 static enum completion offer_operands(const struct subcommand *command, const char *typed,
                                       bool is_first) {
     const char *word, *help, *syntax = command->operands;
     for (int i = 1; is_first && command_set.list[i] != NULL; i++)
         offer(typed, "", command_set.list[i]->name, command_set.list[i]->summary);
     if (is_first && typed[0] == '\0')
-        return COMPLETE_NOTHING; /* these are enough for one screen */
+        return COMPLETE_NOTHING; /* the command names already fill a screen */
     for (int i = 0; command->operand_choice != NULL && command->operand_choice(i, &word, &help);
          i++)
         offer(typed, "", word, help);
@@ -105,8 +103,8 @@ static enum completion offer_operands(const struct subcommand *command, const ch
 }
 
 enum completion completion_print(const char *line) {
-    /* The first command is the default.  `typed` is the word at the cursor; `in_program` says
-     * that it comes after the first word behind `--`. */
+    /* `typed` is the word at the cursor.  `in_program` is true if that is an argument of the
+     * program after `--`. */
     const struct subcommand *command = command_set.list[0];
     const char *previous = "", *typed = "";
     char buffer[4096], *rest = buffer;
@@ -117,19 +115,19 @@ enum completion completion_print(const char *line) {
     while (rest != NULL) {
         const char *word = strsep(&rest, " ");
         if (*word == '\0' && rest != NULL)
-            continue; /* two blanks */
+            continue; /* consecutive spaces */
         /* `previous` is still two words before `word` here. */
         in_program |= command->takes_program && text_equal(previous, "--");
         previous = typed;
         typed = word;
-        /* A command is the second word, and counts only once it is complete. */
+        /* The second word selects the command, once it is complete. */
         if (++count == 2 && rest != NULL && subcommand_find(word) != NULL)
             command = subcommand_find(word);
     }
 
     if (in_program)
         return COMPLETE_FILES;
-    /* The first word behind `--` is an example program, a real system, or any command. */
+    /* The first word after `--` is an example program, a real system, or any command. */
     if (command->takes_program && text_equal(previous, "--")) {
         offer_builtins(typed, example_programs, example_program_count - HIDDEN_EXAMPLE_PROGRAMS);
         offer_builtins(typed, systems, system_count);

@@ -1,10 +1,12 @@
 /* Shell completions. */
 #pragma once
 
-/* The scripts in assets/help run the program with this word and the line up to the cursor. */
+/* The completion scripts in assets/help pass this argument, followed by the line up to the
+ * cursor. */
 #define COMPLETION_ARGUMENT "__complete"
 
-/* What else a shell may offer; it is the exit code. */
+/* What the shell should complete in addition.  Returned as the exit code. */
 enum completion { COMPLETE_NOTHING, COMPLETE_FILES, COMPLETE_COMMANDS };
-/* Prints what the last word of `line` can become, each with its help after a tab. */
+/* Prints the completions for the last word of `line`, one per line, each followed by a tab and its
+ * help. */
 enum completion completion_print(const char *line);

@@ -1,4 +1,5 @@
-/* A turn is a step that a short story keeps. */
+/* Selects and formats the steps of an incident summary.  A shortened summary keeps only the key
+ * steps. */
 #include "cli/full/explain_incident.h"
 
 #include <stdbool.h>
@@ -36,7 +37,7 @@ static bool is_key_step(const struct incident_step *step) {
     return incident_step_has(step, IS_CONTEXT) || incident_step_has(step, IS_HIGHLIGHTED);
 }
 
-/* Returns how many turns to skip, so that a third of those that are shown follow the focus. */
+/* Returns how many key steps to skip so that a third of those shown come after focus_us. */
 static int count_skipped(const struct run_record *record, int64_t focus_us, int shown) {
     int count, before = 0, after = 0;
     const struct incident_step *steps = run_record_steps(record, &count);
@@ -64,7 +65,7 @@ void explain_incident_around(const struct run_record *record, int64_t focus_us, 
     const int fault = incident_main_fault(steps, before),
               last_fault = incident_last_fault(steps, before);
 
-    /* The faults are never skipped: later turns are skipped in their place. */
+    /* Never skip the faults; skip later key steps instead. */
     const int shown_max = lines_max - 1;
     int skipped = count_skipped(record, focus_us, shown_max), shown = 0;
     for (int i = 0; i < count && shown < shown_max; i++) {

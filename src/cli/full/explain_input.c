@@ -1,5 +1,5 @@
-/* Opens the operands of `explain`.  A pipe can be read only once, so whether it carries a trace or
- * a log shows only when its turn has come. */
+/* Opens the operands of `explain`.  A pipe can be read only once, so its content type is not
+ * detected until it is read. */
 #include "cli/full/explain_input.h"
 
 #include <dirent.h>
@@ -28,7 +28,7 @@
 static const struct results_kind *const kinds[] = { &scenario_results, &survey_results,
                                                     &test_results, NULL };
 
-/* Can the path be read only once?  One that does not exist gets its error when it is opened. */
+/* Returns true if `path` can be read only once.  A missing file is reported later, on opening. */
 static bool is_pipe(const char *path) {
     struct stat file_info;
     if (text_equal(path, "-"))
@@ -74,8 +74,8 @@ static enum err add_if_trace(struct explain_input *self, const char *folder, con
     return content == FILE_TYPE_TRACE ? add_trace(self, path.data) : ERR_NONE;
 }
 
-/* Adds the traces of a folder, unless logs lie beside them.  A kept one has its logs further down.
- */
+/* Adds the traces in `folder`, unless it also contains logs.  A --keep folder has its logs in
+ * subfolders. */
 static enum err add_saved_traces(struct explain_input *self, const char *folder) {
     struct dirent **files;
     const int count = scandir(folder, &files, NULL, alphasort);
@@ -97,7 +97,7 @@ static enum err add_saved_traces(struct explain_input *self, const char *folder)
     return err;
 }
 
-/* Lists the traces that a path may stand for, and tells what it is.  A pipe counts as nothing. */
+/* Detects the content type of `path` and adds its traces.  A pipe gives FILE_TYPE_EMPTY. */
 static enum err list_path(struct explain_input *self, const char *path, enum file_type *content) {
     *content = FILE_TYPE_EMPTY;
     if (!is_pipe(path) && !file_type_detect(path, content))
@@ -130,7 +130,7 @@ enum err explain_input_next_trace(struct explain_input *self, struct trace_sourc
 
 /* ---- results and logs ---- */
 
-/* Reads the paths from this one on as saved results, and adds them up. */
+/* Reads and merges the saved results in request->paths[from] onwards. */
 static enum err read_results(struct explain_input *self, const struct explain_request *request,
                              int from, struct err_info *info) {
     enum err err = ERR_NONE;
@@ -145,8 +145,8 @@ static enum err read_results(struct explain_input *self, const struct explain_re
     return err == ERR_NONE ? shards_merge(&self->shards, &self->results, info) : err;
 }
 
-/* What to call input `number` (from 1) in messages: its path, "stdin" for -, or "pipe2" for
- * /dev/fd/63.  Only that last name is written to *out. */
+/* Returns the display name of input `number` (from 1): its path, "stdin" for -, or "pipe2" for
+ * /dev/fd/63.  Only the last form is stored in *out. */
 static const char *pipe_name(const char *path, int number, struct text *out) {
     if (text_equal(path, "-"))
         return "stdin";
@@ -156,8 +156,8 @@ static const char *pipe_name(const char *path, int number, struct text *out) {
     return out->data;
 }
 
-/* Reads the pipe at request->paths[at] as a log.  If it is the first path and carries a trace, that
- * takes the place of the reader, and so do results. */
+/* Reads the pipe request->paths[index] as a log.  Closes the log reader instead if the pipe holds
+ * results, or is the first path and holds a trace. */
 static enum err read_pipe(struct explain_input *self, const struct explain_request *request,
                           int index, struct err_info *info) {
     const char *path = request->paths[index];
@@ -217,7 +217,7 @@ static enum err read_logs(struct explain_input *self, const struct explain_reque
     return analysis_new(&self->analysis, facts, &request->analysis, info);
 }
 
-/* ---- any input ---- */
+/* ---- all input types ---- */
 
 static bool is_scenario(const char *path) {
     return access(path, F_OK) == 0 ? has_extension(path, ".ring") : builtin_find(path) != NULL;
@@ -226,7 +226,7 @@ static bool is_scenario(const char *path) {
 enum err explain_input_open(struct explain_input *self, const struct explain_request *request,
                             struct err_info *info) {
     *self = (struct explain_input){ .shards.kinds = kinds };
-    const char *non_trace = NULL; /* a path that is known to be no trace */
+    const char *non_trace = NULL; /* a path that is known not to be a trace */
     bool has_results = false;
 
     for (int i = 0; i < request->path_count; i++) {

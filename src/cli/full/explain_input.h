@@ -1,4 +1,4 @@
-/* What `explain` reads: traces, saved results or log files.  The content of a path tells which. */
+/* The input of `explain`: traces, saved results or log files, detected by content. */
 #pragma once
 
 #include <stdbool.h>
@@ -18,34 +18,35 @@ struct explain_request {
     int path_count;     /* at least 1 */
 
     /* Only for logs. */
-    const char *rules; /* files of the user's own rules; NULL: none */
+    const char *rules; /* user-defined rule files, or NULL */
     struct analysis_options analysis;
 };
 
-/* Only one of its three parts is in use. */
+/* Only one of the three groups of members is in use: traces, results or logs. */
 struct explain_input {
     bool has_traces;
-    struct buffer traces; /* their paths, each with its NUL */
-    size_t next_offset;   /* of these */
-    struct lines pipe;    /* the first trace, if that had to be opened to be recognised */
+    struct buffer traces; /* NUL-terminated paths */
+    size_t next_offset;   /* offset of the next path in `traces` */
+    struct lines pipe;    /* the first trace, if detecting it required opening it */
 
     struct shards shards;
-    struct results results; /* their sum; it has no kind unless the operands are saved results */
+    /* The merged shards; has no kind unless the operands are saved results. */
+    struct results results;
 
     struct log_reader *reader;
     struct analysis *analysis;
 };
 
-/* Lists the traces, also those in a kept folder; or adds up the results; or reads and analyses the
- * logs.  ERR_TRACE: no rules fit the logs.  ERR_USAGE for a scenario, and for traces among
- * logs.  Close it after an error, too. */
+/* Lists the traces (including those in a --keep folder), merges the results, or reads and analyses
+ * the logs.  Returns ERR_TRACE if no rules match the logs, and ERR_USAGE for a scenario or a mix of
+ * traces and logs.  Call explain_input_close() even after an error. */
 enum err explain_input_open(struct explain_input *self, const struct explain_request *request,
                             struct err_info *info);
 void explain_input_close(struct explain_input *self);
 
-/* Is there a trace that has not been taken yet? */
+/* Returns true if an unread trace remains. */
 bool explain_input_has_trace(const struct explain_input *self);
 
-/* Opens it as trace_source_open() does.  *name is set in any case, and belongs to the input. */
+/* Opens the next trace like trace_source_open().  Always sets *name, which the input owns. */
 enum err explain_input_next_trace(struct explain_input *self, struct trace_source *out,
                                   const char **name, struct err_info *info);

@@ -1,4 +1,4 @@
-/* Each answer is a line with its time, and the reasons below it. */
+/* Formats each explanation as a timestamped line followed by its reasons. */
 #include "cli/full/explain_query.h"
 
 #include <inttypes.h>

@@ -1,4 +1,5 @@
-/* The dashboard's answers to "why?", as lines about a recorded run. */
+/* Answers the queries of `explain --at`, `--node` and `--set event` with the explanations of the
+ * dashboard's "Why?" page. */
 #pragma once
 
 #include <stdbool.h>
@@ -12,16 +13,16 @@
 
 enum { EXPLAIN_QUERY_BYTES = 2 * NODES_MAX * EXPLANATION_LINES_MAX * EXPLANATION_TEXT_BYTES };
 
-/* It is about one event, or else about the nodes at a moment. */
+/* A query about one event, or else about the nodes at a given time. */
 struct query {
-    uint64_t event;   /* its number, from 1; or 0 */
-    int64_t at_us;    /* TIME_NEVER: the end */
-    const char *node; /* borrowed: its letter, in either case; NULL: all */
-    bool wants_rules; /* of the built-in election, with all their conditions */
+    uint64_t event;   /* sequence number, from 1; 0: none */
+    int64_t at_us;    /* TIME_NEVER: the end of the run */
+    const char *node; /* borrowed; node letter in either case, or NULL for all nodes */
+    bool wants_rules; /* also list the built-in election's rules and their conditions */
 };
 
-/* Adds the answer about a run that has ended at end_us.  ERR_USAGE if the run has no such event or
- * node, or is of a real system or a service; ERR_NO_MEMORY, also if the history has dropped events.
- */
+/* Appends the answer to `query` for a run that ended at end_us.  Returns ERR_USAGE if the event or
+ * node does not exist, or the run is of a real system or a service.  Returns ERR_NO_MEMORY if out
+ * of memory or the history has dropped events. */
 enum err explain_query_answer(const struct history *history, int64_t end_us,
                               const struct query *query, struct text *out, struct err_info *info);

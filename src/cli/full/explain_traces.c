@@ -1,5 +1,5 @@
-/* A trace becomes the entry that its run had.  Only its story is another: that of the whole run,
- * or the answer to a question. */
+/* Turns each trace into the same results entry that its run produced, but with an incident summary
+ * of the whole run, or the answer to a query. */
 #include "cli/full/explain_traces.h"
 
 #include <inttypes.h>
@@ -36,16 +36,16 @@
 
 enum { TOLERATED_MAX = 3, INCIDENT_LINES_MIN = 10 };
 
-/* The reading of one trace. */
+/* State while one trace is checked. */
 struct trace_check {
     const struct traces_request *request;
     struct results *results;
     struct campaign_run run;
     struct event_printer printer;
 
-    struct run_record *record; /* owned; NULL unless the story or a report is wanted */
-    struct history history;    /* open only for a question */
-    const char *tolerated;     /* lines: the first violations that do not fail the run */
+    struct run_record *record; /* owned; NULL unless an incident summary or a report is needed */
+    struct history history;    /* open only for a query */
+    const char *tolerated;     /* the first violations that do not fail the run, one per line */
     int tolerated_count;
 };
 
@@ -57,7 +57,7 @@ static bool wants_timeline(const struct traces_request *request) {
     return request->query == NULL && request->output.report.path_count > 0;
 }
 
-/* ---- judging ---- */
+/* ---- checking ---- */
 
 static void note_tolerated(struct trace_check *self, const struct run *run,
                            const struct event *event) {
@@ -98,7 +98,7 @@ static void replace_limits(struct trace_header *header, const struct settings *l
         header->max_downtime_us = limits->max_downtime_us;
 }
 
-/* Prepares what is kept of the events.  Returns false without memory. */
+/* Sets up the run record or the history, as needed.  Returns false if out of memory. */
 static bool begin_recording(struct trace_check *self, const struct trace_header *header) {
     if (wants_incident(self->request) || wants_timeline(self->request)) {
         self->record = run_record_new(header);
@@ -131,7 +131,7 @@ static enum err check_trace(struct trace_check *self, struct trace_source *trace
                                                                            : ERR_NONE;
 }
 
-/* ---- telling ---- */
+/* ---- reporting ---- */
 
 static void describe_setup(const struct campaign_run *run, struct text *out) {
     const struct trace_header *header = &run->spec.header;
@@ -141,15 +141,14 @@ static void describe_setup(const struct campaign_run *run, struct text *out) {
         text_addf(out, "%s on ", header->scenario);
     text_addf(out, "%.300s", phrases_of(header).name);
 
-    /* Only a simulated run is repeated by its seed. */
+    /* The seed reproduces only simulated runs. */
     if (header->engine == ENGINE_SIM)
         text_addf(out, ", seed %" PRIu64, header->seed);
     text_addf(out, ": %d nodes, %s\n", header->elect.nodes,
               compact_timestamp(run->result.end_us).data);
 }
 
-/* Returns the time of the first failure, or else of an outage that is not over, or else of the
- * longest outage. */
+/* Returns the time of the first failure, else of an ongoing outage, else of the longest outage. */
 static int64_t find_focus_us(const struct run_result *result) {
     const struct summary *summary = &result->verdict.summary;
     if (result->failure_count > 0)
@@ -157,7 +156,7 @@ static int64_t find_focus_us(const struct run_result *result) {
     return summary->is_ongoing[SUMMARY_DOWNTIME] ? result->end_us : summary->longest_outage.from_us;
 }
 
-/* Returns how many lines a short answer has left for the story. */
+/* Returns how many lines of the brief output remain for the incident summary. */
 static int count_free_lines(struct trace_check *self, const struct entry *entry) {
     enum { SETUP_AND_BUSY_LINES = 2 };
     struct document document = { 0 };
@@ -183,7 +182,7 @@ static void add_incident(struct trace_check *self, struct entry *entry, struct t
     results_json_add_members(self->results, entry, explain_incident_write, self->record);
 }
 
-/* Adds the story or the answer below the failures that the entry lists. */
+/* Appends the incident summary, or the answer to the query, to the entry's failures. */
 static enum err add_details(struct trace_check *self, struct entry *entry, struct err_info *info) {
     const size_t bytes = strlen(entry->incident) + EXPLAIN_INCIDENT_BYTES + EXPLAIN_QUERY_BYTES;
     char *memory = malloc(bytes);
@@ -205,14 +204,16 @@ static enum err add_details(struct trace_check *self, struct entry *entry, struc
     return err;
 }
 
-/* A trace from which lines were removed cannot pass, but it still has a story. */
+/* Returns true if the trace can be described.  A trace with missing lines cannot pass, but can be
+ * described. */
 static bool is_reportable(const struct campaign_run *run) {
     const struct trace_source *trace = run->spec.recording;
     return run->result.cause != CAUSE_ERROR ||
            (run->result.err == ERR_TRACE && trace != NULL && trace->has_verdict);
 }
 
-/* An error of the trace is a part of its entry.  Those that are returned end the command. */
+/* Adds the trace's results entry.  An error in the trace goes into the entry; a returned error
+ * aborts the command. */
 static enum err report_trace(struct trace_check *self, struct reporter *reporter,
                              struct err_info *info) {
     const struct traces_request *request = self->request;
@@ -229,7 +230,7 @@ static enum err report_trace(struct trace_check *self, struct reporter *reporter
     if (entry == NULL)
         return ERR_NO_MEMORY;
 
-    entry->is_measured = is_read; /* also if the run was interrupted */
+    entry->is_measured = is_read; /* even if the run was interrupted */
     const enum err err = has_details ? add_details(self, entry, info) : ERR_NONE;
     if (err != ERR_NONE)
         return err;
@@ -256,7 +257,7 @@ static enum err explain_next(struct explain_input *input, const struct traces_re
     self->results = &reporter->results;
     self->tolerated = "";
     run->order.position = self->results->executed++;
-    run->spec.header.subject = &subject_builtin; /* unless a header can be read */
+    run->spec.header.subject = &subject_builtin; /* fallback if the header is unreadable */
 
     struct trace_source trace;
     struct err_info open_error = { "" };

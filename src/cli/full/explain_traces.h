@@ -1,4 +1,4 @@
-/* Judges traces as their runs were judged, and tells what happened in them. */
+/* Rechecks recorded traces and describes what happened in them. */
 #pragma once
 
 #include <stdint.h>
@@ -9,18 +9,18 @@
 #include "cli/event_printer.h"
 #include "core/scenario/setting.h"
 
-/* The limits that can replace those of a run. */
+/* The settings that can override a recorded run's limits. */
 #define TRACE_LIMITS                                                                               \
     (SETTING_BIT(OVERLAP) | SETTING_BIT(RECOVER) | SETTING_BIT(STABLE) | SETTING_BIT(MAX_DOWNTIME))
 
 /* The pointers are borrowed. */
 struct traces_request {
     const struct settings *limits;
-    uint64_t required;              /* as in struct run_spec */
-    const struct query *query;      /* its answer takes the place of the story; or NULL */
-    enum print_level print_level;   /* of the events, before the verdict */
-    struct reporter_request output; /* FOR_QUIET tells no more than the run has told */
+    uint64_t required;         /* as in struct run_spec */
+    const struct query *query; /* if not NULL, answered instead of printing the incident summary */
+    enum print_level print_level;   /* how much of the event log to print before the verdict */
+    struct reporter_request output; /* FOR_QUIET prints only what the original run printed */
 };
 
-/* Reads the traces of the input, and returns the exit code. */
+/* Checks and describes every trace in `input`.  Returns the exit code. */
 int explain_traces(struct explain_input *input, const struct traces_request *request);

@@ -1,7 +1,8 @@
 /* ringleader - watch a leader election, break it, and test how systems fail over.
  *
- * The full program.  It is also started by itself, as the supervisor of a real system's member, and
- * by shells for completions. */
+ * Entry point of the full build.  The program also re-executes itself to supervise a real system's
+ * member, and shells run it for completions.
+ */
 #include <string.h>
 
 #include "cli/full/commands.h"

@@ -1,4 +1,5 @@
-/* A setting that the model of these nodes lacks is refused, and never ignored. */
+/* Parses the model checker's settings.  A setting that does not apply to the chosen model is
+ * rejected, never ignored. */
 #include "cli/full/model_options.h"
 
 #include <sched.h>
@@ -14,8 +15,8 @@
 #include "core/trace/property.h"
 #include "runtime/session/setup.h"
 
-enum { FIRST_PASS_STATES = 50000 }; /* states of programs: about a tenth of a second */
-enum { BASE_BYTES = 6 << 20 };      /* resident beside the search */
+enum { FIRST_PASS_STATES = 50000 }; /* program states; takes about 0.1 s */
+enum { BASE_BYTES = 6 << 20 };      /* resident memory outside the search */
 #define STATES_MAX (UINT32_MAX / 2)
 
 #define SETTING_FOR(nodes, name, argument, help, ...)                                              \
@@ -77,11 +78,11 @@ static uint8_t small_number(const struct options *options, const char *name) {
     return (uint8_t)options_value(options, name).number;
 }
 
-/* Returns --jobs, or else one for each core, but at most SEARCH_JOBS_MAX. */
+/* Returns --jobs, or else the number of cores, capped at SEARCH_JOBS_MAX. */
 static int read_jobs(const struct options *options) {
     long cores = sysconf(_SC_NPROCESSORS_ONLN);
 #ifdef CPU_COUNT
-    cpu_set_t allowed; /* Slurm, cpusets and taskset may give us only a part of the machine */
+    cpu_set_t allowed; /* Slurm, cpusets or taskset may restrict the CPUs */
     if (sched_getaffinity(0, sizeof allowed, &allowed) == 0)
         cores = CPU_COUNT(&allowed);
 #endif
@@ -132,7 +133,7 @@ static int read_for_election(const struct options *options, const struct test_re
     out->has_arbitrary_start = options_is(options, "start", "any");
     out->faults_between_ticks = options_has(options, "between-ticks");
 
-    /* Without relative terms, the states would never end. */
+    /* Always use relative terms; otherwise the state space is infinite. */
     out->reductions = options_is(options, "reduction", "no") ? 1 << REDUCE_TERMS : REDUCE_ALL;
     out->checks_liveness =
         options_has(options, "liveness") ||

@@ -8,7 +8,7 @@
 
 extern const struct option_row model_options[];
 
-/* Fills *out for a test with a model check, whose request is otherwise complete.  Returns
- * EXIT_PASS, or EXIT_USAGE after saying what is wrong. */
+/* Fills *out from the options; the rest of *test must be complete.  Returns EXIT_PASS, or prints an
+ * error and returns EXIT_USAGE. */
 int model_options_read(const struct options *options, const struct test_request *test,
                        struct model_request *out);

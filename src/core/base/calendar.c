@@ -9,8 +9,7 @@ static bool is_leap(int year) {
 }
 
 int64_t calendar_days(struct date date) {
-    /* Counted from 0001-01-01.  before[] has the days before each month in a year without a leap
-     * day; months and days count from 1. */
+    /* Count from 0001-01-01.  The table is for a non-leap year. */
     enum { DAYS_BEFORE_1970 = 719162 };
     static const int days_before_month[] = {
         0, 31, 59, 90, 120, 151, 181, 212, 243, 273, 304, 334
@@ -33,8 +32,8 @@ struct date calendar_date(int64_t us) {
     if (days < calendar_days(date))
         return date;
 
-    /* Guess a year that is surely not too early; then count the year and the month down.  Of the
-     * 2, one is because years count from 1, and one allows for uneven leap days. */
+    /* Overestimate the year, then search backwards.  Add 1 because years are 1-based, and 1 because
+     * leap days are unevenly spread. */
     date.year = (int)((days - calendar_days(date)) * 400 / DAYS_PER_400_YEARS) + 2;
     while (calendar_days(date) > days)
         date.year--;

@@ -1,4 +1,4 @@
-/* The texts and exit codes of errors. */
+/* Descriptions and exit codes of errors. */
 #include "core/base/error.h"
 
 #include <stddef.h>
@@ -23,10 +23,9 @@ enum exit_code err_exit_code(enum err err) {
     return errors[err].code;
 }
 
-/* Ranks an exit code: a violated property matters most, then an end by a signal, a system error,
- * bad usage, an incomplete result, and last success. */
+/* Returns the rank of an exit code; higher is more severe. */
 static int severity(int code) {
-    /* The codes 0 (success) to 4 index this table.  Any other is 128 plus a signal's number. */
+    /* Codes outside this table are 128 plus a signal number. */
     static const int severities[] = {
         [EXIT_INCONCLUSIVE] = 1, [EXIT_USAGE] = 2, [EXIT_ENVIRONMENT] = 3, [EXIT_VIOLATED] = 5
     };

@@ -1,8 +1,9 @@
-/* JSON (RFC 8259), checked once and then read in place, without allocation.
+/* An in-place JSON (RFC 8259) parser that does not allocate.
  *
- * The first half checks a text: each check_x() moves the scan over an x and returns whether it
- * was well-formed.  The second half reads a checked text, so it tests no bounds; a value or a
- * string is a pointer to its first byte, which for a string is the opening quote. */
+ * Each check_x() consumes an x and returns true if it is well-formed.  The accessors in the second
+ * half assume validated text and do no bounds checks.  A pointer to a string points to its opening
+ * quote.
+ */
 #include "core/base/json.h"
 
 #include <ctype.h>
@@ -15,7 +16,7 @@ static bool is_blank(char c) {
     return c == ' ' || c == '\t' || c == '\r' || c == '\n';
 }
 
-/* ---- checking: on failure `at` is at the offending byte, or at the end ---------------------- */
+/* ---- validation: on failure, `pos` is at the invalid byte or at the end ---- */
 
 struct scan {
     const char *pos, *end;
@@ -26,7 +27,7 @@ static void skip_blanks(struct scan *scan) {
         scan->pos++;
 }
 
-/* Moves over the character `c` if it comes next, and returns whether it did. */
+/* Consumes `c` if it is the next character. */
 static bool consume(struct scan *scan, char c) {
     if (scan->pos == scan->end || *scan->pos != c)
         return false;
@@ -34,14 +35,13 @@ static bool consume(struct scan *scan, char c) {
     return true;
 }
 
-/* Moves over a literal such as "true"; returns false at the first byte that differs. */
 static bool check_literal(struct scan *scan, const char *word) {
     while (*word != '\0' && consume(scan, *word))
         word++;
     return *word == '\0';
 }
 
-/* Moves over digits, and returns whether there was at least one. */
+/* Consumes one or more digits. */
 static bool check_digits(struct scan *scan) {
     const char *first = scan->pos;
     while (scan->pos < scan->end && isdigit((unsigned char)*scan->pos))
@@ -49,8 +49,7 @@ static bool check_digits(struct scan *scan) {
     return scan->pos > first;
 }
 
-/* Checks the escape at whose backslash the scan is: one letter, or `u` and four hexadecimal
- * digits. */
+/* Validates an escape sequence, starting at its backslash. */
 static bool check_escape(struct scan *scan) {
     scan->pos++;
     for (const char *letter = "\"\\/bfnrt"; *letter != '\0'; letter++) {
@@ -81,11 +80,11 @@ static bool check_string(struct scan *scan) {
             continue;
         }
 
-        const bool ascii = (unsigned char)*scan->pos < 0x80; /* nearly all: saves a call */
+        const bool ascii = (unsigned char)*scan->pos < 0x80; /* fast path */
         const size_t bytes =
             ascii ? 1 : text_char_length(scan->pos, (size_t)(scan->end - scan->pos));
         if (bytes == 0 || (unsigned char)*scan->pos < 0x20) {
-            /* If the text ends within a character, blame its end: it was cut short. */
+            /* If the text ends inside a character, report it as truncated. */
             const char *rest = scan->pos;
             while (rest < scan->end && (unsigned char)*rest >= 0x80)
                 rest++;
@@ -102,8 +101,7 @@ static bool check_string(struct scan *scan) {
 
 static bool check_value(struct scan *scan, int depth);
 
-/* Checks the object or list at whose opening bracket the scan is; `closing` says which it is.
- * `depth` is how many levels of nesting are still allowed, this one included. */
+/* Validates an object or array, starting at its opening bracket. */
 static bool check_members(struct scan *scan, char closing, int depth) {
     scan->pos++;
     skip_blanks(scan);
@@ -128,8 +126,7 @@ static bool check_members(struct scan *scan, char closing, int depth) {
     return consume(scan, closing);
 }
 
-/* Checks any value.  `depth` is how many levels of nesting are still allowed, which bounds the
- * stack. */
+/* `depth` is the remaining nesting allowance, which bounds the recursion. */
 static bool check_value(struct scan *scan, int depth) {
     skip_blanks(scan);
     if (scan->pos == scan->end)
@@ -183,7 +180,7 @@ bool json_is_object(const char *string) {
     return json_validate(string, strlen(string), &error_offset);
 }
 
-/* ---- reading what was checked ---------------------------------------------------------------- */
+/* ---- access to validated text ---- */
 
 static const char *after_blanks(const char *at) {
     while (is_blank(*at))
@@ -191,7 +188,7 @@ static const char *after_blanks(const char *at) {
     return at;
 }
 
-/* Returns the bytes of a number's sign and digits, up to any fraction or exponent. */
+/* Returns the length of a number's sign and digits, excluding any fraction or exponent. */
 static size_t integer_length(const char *number) {
     size_t length = *number == '-' ? 1 : 0;
     while (isdigit((unsigned char)number[length]))
@@ -223,7 +220,6 @@ enum json_type json_type_of(const char *value) {
     return next == '.' || next == 'e' || next == 'E' ? JSON_FLOAT : JSON_INTEGER;
 }
 
-/* Returns the byte after the closing quote of the string that begins at `at`. */
 static const char *end_of_string(const char *at) {
     for (at++; *at != '"'; at++) {
         if (*at == '\\')
@@ -232,8 +228,8 @@ static const char *end_of_string(const char *at) {
     return at + 1;
 }
 
-/* Returns the byte after the value that begins at `at`.  A number or a literal must be inside a
- * list or an object, so that something follows it. */
+/* Returns a pointer just past the value.  A number or literal must be inside an array or object, so
+ * that a delimiter follows it. */
 static const char *end_of_value(const char *at) {
     int depth = 0;
     if (*at == '"')
@@ -261,18 +257,17 @@ static const char *end_of_value(const char *at) {
 }
 
 bool json_next(const char **cursor, struct json_member *out) {
-    /* *at is first the opening bracket, and between two calls a comma or the closing bracket. */
+    /* The cursor is at the opening bracket, a comma or the closing bracket. */
     const char *next = after_blanks(*cursor);
     if (*next == '}' || *next == ']')
         return false;
 
-    /* Skip the opening bracket or the comma.  A closing bracket here means that there are no
-     * members. */
+    /* Skip the opening bracket or comma; the container may be empty. */
     next = after_blanks(next + 1);
     if (*next == '}' || *next == ']')
         return false;
 
-    /* A string that a colon follows is a name, and the value comes after it. */
+    /* A string followed by a colon is a member name. */
     *out = (struct json_member){ .value = next };
     if (*next == '"') {
         const char *colon = after_blanks(end_of_string(next));
@@ -286,7 +281,7 @@ bool json_next(const char **cursor, struct json_member *out) {
 
 const char *json_find(const char *object, const char *name) {
     struct json_member member;
-    /* The members of a list have no name, so nothing is found in one. */
+    /* Array elements have no name. */
     while (json_next(&object, &member) && member.name != NULL) {
         if (json_string_equals(member.name, name))
             return member.value;
@@ -309,8 +304,8 @@ static uint32_t hex_number(const char *digits) {
     return (uint32_t)strtoul(copy, NULL, 16);
 }
 
-/* Returns the code point of the escape at *at, and moves *at behind it.  A UTF-16 surrogate pair
- * counts as one escape.  A lone surrogate, and NUL, which would end a C string, become U+FFFD. */
+/* Decodes the escape sequence at *at and advances past it.  A UTF-16 surrogate pair counts as one
+ * sequence.  Lone surrogates and NUL become U+FFFD. */
 static uint32_t decode_escape(const char **at) {
     static const char escaped[] = "bfnrt", unescaped[] = "\b\f\n\r\t";
     const char letter = (*at)[1], *control = strchr(escaped, letter);
@@ -341,7 +336,7 @@ void json_decode_string(const char *string, struct text *out) {
 }
 
 bool json_string_equals(const char *string, const char *expected) {
-    /* It is decoded only if the comparison meets an escape. */
+    /* Decode only if the comparison reaches an escape. */
     size_t matched = 0;
     /* string[0] is the opening quote.  A quote or backslash in `word` can match only an escape,
      * so the plain comparison stops there. */
@@ -351,8 +346,8 @@ bool json_string_equals(const char *string, const char *expected) {
     if (string[matched + 1] != '\\')
         return string[matched + 1] == '"' && expected[matched] == '\0';
 
-    /* A string with escapes that decodes to more than 255 bytes equals no word. */
-    struct text decoded = text_local(256); /* seldom needed */
+    /* A string with escapes that decodes to more than 255 bytes never matches. */
+    struct text decoded = text_local(256);
     json_decode_string(string, &decoded);
     return !decoded.truncated && text_equal(decoded.data, expected);
 }

@@ -1,4 +1,4 @@
-/* Reads the words of a line, and explains what was expected where it failed. */
+/* The line parser and its error messages. */
 #include "core/base/reader.h"
 
 #include <ctype.h>
@@ -17,7 +17,6 @@ static bool is_blank(char c) {
     return c == ' ' || c == '\t';
 }
 
-/* Returns the letter of the last node. */
 static char last_node_letter(const struct reader *self) {
     return node_letter((uint8_t)(self->node_count - 1));
 }
@@ -33,7 +32,6 @@ uint32_t reader_column(const struct reader *self) {
     return column;
 }
 
-/* Has something of this kind been noted as acceptable at the current word? */
 static bool is_expected(const struct reader *self, enum expected_kind kind) {
     for (int i = 0; i < self->expected_count; i++) {
         if (self->expected[i].kind == kind)
@@ -42,12 +40,12 @@ static bool is_expected(const struct reader *self, enum expected_kind kind) {
     return false;
 }
 
-/* Notes what would have been accepted at the current word, and returns false.  Each literal word
- * is noted, but of the other kinds only the first. */
+/* Records an item expected at the current word and returns false.  Records every literal word, but
+ * only the first item of each other kind. */
 static bool record_expected(struct reader *self, enum expected_kind kind, const char *text) {
     if (self->failed || (kind != EXPECTED_WORD && is_expected(self, kind)))
         return false;
-    /* The callers' grammar, not the input, decides how many choices there are at one word. */
+    /* The number of alternatives depends on the grammar, not on the input. */
     REQUIRE(self->expected_count < READER_EXPECTED_MAX);
     self->expected[self->expected_count++] = (struct expected){ kind, text };
     return false;
@@ -73,7 +71,7 @@ bool reader_fail_with(struct reader *self, const char *message) {
     return reader_failf(self, "%s", message);
 }
 
-/* Adds the text from the current word up to `end` in backquotes; a long one is cut short. */
+/* Appends the text from the current word up to `end` in backquotes, truncated if long. */
 static void quote(const struct reader *self, size_t end, struct text *out) {
     size_t stop = self->word_start;
     for (int count = 0; stop < end; stop++) {
@@ -92,7 +90,6 @@ void reader_describe_expected(const struct reader *self, struct text *out) {
         text_add(out, "one of ");
 
     for (int i = 0; i < count; i++) {
-        /* Before each item but the first comes a comma, or " or " before the last. */
         text_add_separator(out, i, count, " or ");
         const struct expected *item = &self->expected[i];
         text_addf(out, item->kind == EXPECTED_WORD && count <= 2 ? "`%s`" : "%s", item->text);
@@ -101,12 +98,12 @@ void reader_describe_expected(const struct reader *self, struct text *out) {
     }
 }
 
-/* Returns the wanted word of which the current one is probably a misspelling, or NULL. */
+/* Returns the expected word that the current word probably misspells, or NULL. */
 static const char *suggest_word(const struct reader *self) {
     const size_t length = self->word_end - self->word_start;
     const char *word = self->text + self->word_start, *words[READER_EXPECTED_MAX];
 
-    /* one or two letters are too few to guess from */
+    /* One or two letters are too few for a suggestion. */
     if (length > WORD_MAX || (length < 3 && isalnum((unsigned char)word[0])))
         return NULL;
 
@@ -122,8 +119,8 @@ static const char *suggest_word(const struct reader *self) {
     return text_closest_match(typed, words, count);
 }
 
-/* Fails if the current word is a common mistake with node names: a small letter, a letter beyond
- * the last node, or several names without blanks. */
+/* Diagnoses common errors in node names: lower case, a letter past the last node, or missing
+ * spaces. */
 static void check_node_names(struct reader *self) {
     const char *word = self->text + self->word_start, last = last_node_letter(self);
     const size_t length = self->word_end - self->word_start;
@@ -148,7 +145,7 @@ bool reader_fail(struct reader *self) {
     if (self->failed)
         return false;
 
-    /* only reader_node() can leave the list empty */
+    /* Only reader_node() can leave the list empty. */
     if (self->expected_count == 0)
         return reader_failf(self, "expected a node, but all are named already");
 
@@ -162,11 +159,10 @@ bool reader_fail(struct reader *self) {
     if (self->expected_count == 1 && is_expected(self, EXPECTED_END))
         return reader_failf(self, "unexpected %s: expected the end of the line", word.data);
 
-    /* the first failure counts, so the most specific message comes first */
+    /* The first error wins, so try the most specific messages first. */
     if (is_expected(self, EXPECTED_NODE))
         check_node_names(self);
     int64_t number;
-    /* A bare number where a duration is wanted lacks its unit. */
     if (is_expected(self, EXPECTED_DURATION) &&
         text_parse_int(self->text + self->word_start, self->word_end - self->word_start, &number))
         return reader_failf(self, "%s %s", word.data,
@@ -187,7 +183,7 @@ bool reader_fail(struct reader *self) {
 
 /* ---- words ----------------------------------------------------------------------------------- */
 
-/* Moves on to the next word, and returns true.  `|`, `>` and `>=` need no blanks around them. */
+/* Advances to the next word and returns true.  `|`, `>` and `>=` need no surrounding spaces. */
 static bool advance(struct reader *self) {
     const char *text = self->text;
     size_t at = self->word_end;
@@ -196,7 +192,6 @@ static bool advance(struct reader *self) {
     size_t end = at;
     while (end < self->length && !is_blank(text[end]) && text[end] != '|' && text[end] != '>')
         end++;
-    /* The word is empty only at `|` or `>`, which is then a word itself, as is `>=`. */
     if (end == at && at < self->length)
         end += text[at] == '>' && at + 1 < self->length && text[at + 1] == '=' ? 2 : 1;
 
@@ -220,7 +215,7 @@ void reader_init(struct reader *self, const char *text, size_t length, uint8_t n
 
     *self = (struct reader){ .text = text, .node_count = nodes };
 
-    /* Check the whole line first, comments too, so that any part of it is safe to print. */
+    /* Validate the whole line, including comments, so that any part of it is safe to print. */
     size_t printable = 0;
     while (printable < length && text[printable] >= ' ' && text[printable] <= '~')
         printable++;
@@ -232,7 +227,7 @@ void reader_init(struct reader *self, const char *text, size_t length, uint8_t n
         if (bytes == 0)
             (void)reader_failf(self, "not UTF-8: byte 0x%02x",
                                (unsigned char)text[self->word_start]);
-        /* These are the control characters of ASCII except the tab, and those of Latin-1. */
+        /* C0 controls except tab, DEL, and C1 controls. */
         else if ((code < 0x20 && code != '\t') || (code >= 0x7F && code < 0xA0))
             (void)reader_failf(self, "a control character: \\u%04x", code);
         else
@@ -242,8 +237,7 @@ void reader_init(struct reader *self, const char *text, size_t length, uint8_t n
     /* After a failure, only the part before the bad character is left. */
     length = self->word_start;
 
-    /* `#` begins a comment, except within a quotation.  A quote that is never closed begins
-     * none. */
+    /* `#` starts a comment, except inside quotes.  An unclosed quote is an ordinary character. */
     size_t end = length > 0 && memchr(text, '#', length) != NULL ? 0 : length;
     for (; end < length && text[end] != '#'; end++) {
         const size_t closing = text[end] == '"' ? closing_quote(text, length, end) : length;
@@ -261,7 +255,7 @@ bool reader_starts_with_any(const struct reader *self, const char *characters) {
     return reader_has_word(self) && strchr(characters, self->text[self->word_start]) != NULL;
 }
 
-/* Is the current word exactly word[0, length)?  Never after a failure. */
+/* Returns true if the current word equals word[0, length) and no error has occurred. */
 static bool word_is(const struct reader *self, const char *word, size_t length) {
     if (self->failed || !reader_has_word(self))
         return false;
@@ -319,8 +313,7 @@ bool reader_node(struct reader *self, uint8_t *out) {
         return reader_failf(self, "`%c` is named twice", name);
 
     self->used_nodes = set_with(self->used_nodes, node);
-    /* The caller may empty `used_nodes` for another list on the same line; the first column stays.
-     */
+    /* Keep the first column even if the caller clears `used_nodes` for a second list. */
     if (self->node_column[node] == 0) {
         const uint32_t column = reader_column(self);
         self->node_column[node] = column < UINT16_MAX ? (uint16_t)column : UINT16_MAX;
@@ -330,9 +323,8 @@ bool reader_node(struct reader *self, uint8_t *out) {
     return advance(self);
 }
 
-/* Reads a duration that begins `skip` bytes into the word.  If `allow_timer_units`, its unit may be
- * a timer of the protocol ("2P"), and then its amount is in thousandths.  `description` names it in
- * messages. */
+/* Reads a duration starting `skip` bytes into the word.  A multiple of a timer ("2P") is stored in
+ * thousandths. */
 static bool read_duration(struct reader *self, size_t skip, bool allow_timer_units,
                           const char *description, struct duration *out) {
     struct duration duration;
@@ -342,7 +334,7 @@ static bool read_duration(struct reader *self, size_t skip, bool allow_timer_uni
         (!allow_timer_units && duration.unit != DURATION_US))
         return record_expected(self, EXPECTED_DURATION, description);
 
-    /* Errors point at the number, behind what is skipped. */
+    /* Errors point at the number. */
     self->word_start += skip;
     if (duration.unit == DURATION_US && duration.amount > STATEMENT_DURATION_MAX_US)
         return reader_failf(self, "too long: expected at most 1000000s");
@@ -367,7 +359,7 @@ bool reader_symbolic_duration(struct reader *self, struct duration *out) {
 
 bool reader_time(struct reader *self, struct duration *out, bool *relative) {
     *relative = reader_starts_with_any(self, "+");
-    /* A plus sign is the one byte to skip. */
+    /* Skip the plus sign, if any. */
     return read_duration(self, *relative, true, "a time such as 2s or +200ms", out);
 }
 
@@ -465,8 +457,6 @@ bool reader_json_message(struct reader *self, char *out, size_t bytes) {
     size_t error_offset;
     if (self->failed || !reader_starts_with_any(self, "{"))
         return record_expected(self, EXPECTED_VALUE, "a message such as {\"type\":\"stand\"}");
-    /* On failure, `error_offset` is the offset of the first bad byte, at which the error then
-     * points. */
     if (!json_validate(text, self->length - self->word_start, &error_offset)) {
         struct text rest = text_local(STATEMENT_MESSAGE_BYTES);
         self->word_start += error_offset;

@@ -1,4 +1,4 @@
-/* What happens when an assertion fails. */
+/* The assertion failure handler. */
 #include "core/base/require.h"
 
 #include <stddef.h>
@@ -10,7 +10,6 @@ void require_failed(const char *kind, const char *expr, const char *file, int li
     /* text_format() cannot be used here, because it has assertions of its own. */
     char text[256];
     (void)snprintf(text, sizeof text, "%s:%d: %s failed: %s", file, line, kind, expr);
-    /* The hook is the program's last chance to clean up and to show the message. */
     if (require_on_failure != NULL)
         require_on_failure(text);
     __builtin_trap();

@@ -1,5 +1,4 @@
-/* Seeded random numbers: xoshiro256** and SplitMix64 (Blackman & Vigna, 2018), whose constants
- * these are.  They are written out here so that a seed gives the same run with every C library. */
+/* xoshiro256** and SplitMix64, with the constants of Blackman & Vigna (2018). */
 #include "core/base/rng.h"
 
 #include "core/base/require.h"
@@ -31,8 +30,8 @@ uint64_t rng_next(struct rng *self) {
 }
 
 uint32_t rng_below(struct rng *self, uint32_t bound) {
-    /* The bias is below bound / 2^32; in return each call takes exactly one draw, so that a trace
-     * stays aligned with its seed. */
+    /* Accept a bias below bound / 2^32 so that each call draws exactly one number, which keeps a
+     * trace aligned with its seed. */
 
     REQUIRE(bound > 0);
     const uint64_t high = rng_next(self) >> 32;

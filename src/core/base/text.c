@@ -1,4 +1,4 @@
-/* Bounded text: building it, making it safe to show, and parsing numbers from it. */
+/* Building, escaping and parsing text in fixed buffers. */
 #define _XOPEN_SOURCE 700 /* for wcwidth() */
 #include "core/base/text.h"
 
@@ -22,7 +22,7 @@ struct text text_init(char *buffer, size_t bytes) {
 }
 
 void text_add_n(struct text *self, const char *string, size_t length) {
-    /* If not all fit, they go one by one, to cut between characters. */
+    /* On overflow, append byte by byte to truncate at a character boundary. */
     if (self->truncated || length >= self->capacity - self->length) {
         for (size_t i = 0; i < length; i++)
             text_add_char(self, string[i]);
@@ -46,8 +46,7 @@ void text_add_char(struct text *self, char c) {
         return;
     }
 
-    /* The first byte that does not fit is in the middle of a character: take back that
-     * character's earlier continuation bytes, and then its lead byte. */
+    /* Overflow inside a character: remove its earlier continuation bytes and its lead byte. */
     if (!self->truncated && text_is_continuation(c)) {
         while (self->length > 0 && text_is_continuation(self->data[self->length - 1]))
             self->length--;
@@ -77,17 +76,17 @@ void text_copy(char *out, size_t bytes, const char *string) {
     text_add(&text, string);
 }
 
-/* ---- foreign text ------------------------------------------------------------------ */
+/* ---- untrusted text ---- */
 
 bool text_is_unprintable(uint32_t code) {
     static const uint32_t unprintable[][2] = {
-        { 0x00, 0x1f },     { 0x7f, 0x9f },     /* controls */
-        { 0xad, 0xad },     { 0x61c, 0x61c },   /* soft hyphen, Arabic letter mark */
-        { 0x180e, 0x180e }, { 0x200b, 0x200b }, /* spaces of no width; the joiners after it stay */
-        { 0x200e, 0x200f },                     /* direction marks */
-        { 0x2028, 0x202e }, { 0x2060, 0x206f }, /* ends of lines, directions */
-        { 0xfeff, 0xfeff }, { 0xfff9, 0xfffb }, /* byte order mark, annotations */
-        { 0xfffe, 0xffff }, { 0xe0000, 0xe0fff }, /* no characters, tags */
+        { 0x00, 0x1f },     { 0x7f, 0x9f },       /* controls */
+        { 0xad, 0xad },     { 0x61c, 0x61c },     /* soft hyphen, Arabic letter mark */
+        { 0x180e, 0x180e }, { 0x200b, 0x200b },   /* zero-width spaces, but not the joiners */
+        { 0x200e, 0x200f },                       /* direction marks */
+        { 0x2028, 0x202e }, { 0x2060, 0x206f },   /* line separators, bidi controls */
+        { 0xfeff, 0xfeff }, { 0xfff9, 0xfffb },   /* byte order mark, annotations */
+        { 0xfffe, 0xffff }, { 0xe0000, 0xe0fff }, /* noncharacters, tags */
     };
 
     for (size_t i = 0; i < COUNT_OF(unprintable); i++) {
@@ -98,11 +97,9 @@ bool text_is_unprintable(uint32_t code) {
     return false;
 }
 
-/* Returns the first code point of the string, its length in *bytes, and whether it is hidden.  A
- * byte that is not UTF-8 counts as a hidden U+FFFD. */
+/* Decodes the first code point of the string.  An invalid byte counts as an unprintable U+FFFD. */
 static uint32_t next_codepoint(const char *string, size_t *bytes, bool *unprintable) {
-    /* No length is needed: the string's NUL is no continuation byte, so nothing beyond it is
-     * read. */
+    /* No length limit is needed: decoding stops at the NUL. */
     *bytes = text_char_length(string, SIZE_MAX);
     const uint32_t code = *bytes > 0 ? text_decode_char(string, *bytes) : 0xfffd;
     *unprintable = *bytes == 0 || text_is_unprintable(code);
@@ -114,7 +111,7 @@ static uint32_t next_codepoint(const char *string, size_t *bytes, bool *unprinta
 size_t text_add_escaped_char(struct text *self, const char *string) {
     size_t bytes;
     bool unprintable;
-    if (*string >= 0x20 && *string < 0x7f) { /* nearly all are */
+    if (*string >= 0x20 && *string < 0x7f) { /* fast path */
         text_add_char(self, *string);
         return 1;
     }
@@ -125,8 +122,8 @@ size_t text_add_escaped_char(struct text *self, const char *string) {
         return bytes;
     }
 
-    if (code > 0xffff) { /* as UTF-16, which is how JSON has it */
-        /* The high surrogate is 0xd800 + ((code - 0x10000) >> 10), which comes to this. */
+    if (code > 0xffff) { /* a UTF-16 surrogate pair, as in JSON */
+        /* Simplified from 0xd800 + ((code - 0x10000) >> 10). */
         text_addf(self, "\\u%04x", 0xd7c0 + (code >> 10));
         code = 0xdc00 | (code & 0x3ffu);
     }
@@ -135,7 +132,7 @@ size_t text_add_escaped_char(struct text *self, const char *string) {
     return bytes;
 }
 
-/* Does the word have a character that a shell might treat specially? */
+/* Returns true if the word contains a character that may be special to a shell. */
 static bool needs_quotes(const char *word) {
     for (; *word != '\0'; word++) {
         if (!isalnum((unsigned char)*word) && strchr("+,-./:%=@_", *word) == NULL)
@@ -190,8 +187,8 @@ void text_add_posix_quoted(struct text *self, const char *argument) {
         text_add_char(self, '\'');
 }
 
-/* Returns the columns of the first character once it is made visible, and its length in *bytes.
- * An escape takes six columns, and a code point beyond 16 bits takes two escapes. */
+/* Returns the display width of the first character after escaping, and sets *bytes to its length.
+ * An escape takes 6 columns and a surrogate pair 12. */
 static int next_columns(const char *string, size_t *bytes) {
     bool unprintable;
     *bytes = 1;
@@ -202,7 +199,6 @@ static int next_columns(const char *string, size_t *bytes) {
     if (unprintable)
         return code > 0xffff ? 12 : 6;
 
-    /* The width is -1 for a character that the locale does not know as printable. */
     const int columns = wcwidth((wchar_t)code);
     return columns < 0 ? 1 : columns;
 }
@@ -230,7 +226,7 @@ size_t text_fit_words(const char *text, int columns) {
     if (text[fitting] == '\0')
         return fitting;
 
-    /* Find the last blank that fits, and the last one that is not inside `code`. */
+    /* Find the last space that fits, and the last space outside backquotes. */
     size_t last = 0, last_outside = 0;
     bool in_code = false;
     for (size_t i = 0; i <= fitting; i++) {
@@ -244,25 +240,25 @@ size_t text_fit_words(const char *text, int columns) {
             last_outside = i;
     }
 
-    /* Code stays in one piece unless that leaves over half of the line empty. */
+    /* Avoid breaking inside backquotes, unless over half of the line would be empty. */
     if (last_outside > fitting / 2)
         return last_outside;
     return last > 0 ? last : fitting + strcspn(text + fitting, " ");
 }
 
-/* ---- formats ------------------------------------------------------------------------- */
+/* ---- formatting ---- */
 
-/* Adds a string, made visible, as %s would.  `spec` is the conversion without its letter, such
- * as "%-12.40"; its width counts columns, and its precision characters. */
+/* Appends an escaped string for %s.  `spec` is the conversion without its letter, such as
+ * "%-12.40". */
 static void add_padded_string(struct text *self, const char *spec, const char *string) {
     while (spec[1] == '\0' && *string != '\0')
         string += text_add_escaped_char(self, string);
     if (spec[1] == '\0')
-        return; /* nearly all have neither width nor precision */
+        return; /* no width or precision */
 
     char *end;
-    const int width = (int)strtol(spec + 1, &end, 10); /* negative: blanks on the right */
-    /* Without a precision, this counts down from -1 and so never reaches 0. */
+    const int width = (int)strtol(spec + 1, &end, 10); /* negative: pad on the right */
+    /* -1 means no limit. */
     int precision = *end == '.' ? (int)strtol(end + 1, NULL, 10) : -1;
 
     int padding = abs(width);
@@ -279,7 +275,7 @@ static void add_padded_string(struct text *self, const char *spec, const char *s
 }
 
 void text_vaddf(struct text *self, const char *format, va_list arguments) {
-    /* The C library prints the numbers, but strings and characters must be made visible. */
+    /* snprintf() formats the numbers; strings and characters are escaped here. */
     while (*format != '\0') {
         if (*format != '%') {
             text_add_char(self, *format++);
@@ -312,7 +308,7 @@ void text_vaddf(struct text *self, const char *format, va_list arguments) {
             continue;
         }
 
-        /* Every integer is fetched as its own type, and printed as the widest one. */
+        /* Fetch each integer as its actual type and print it as intmax_t or uintmax_t. */
         if (letter != 'f' && letter != 'g')
             text_add_char(&spec, 'j');
         text_add_char(&spec, letter);
@@ -391,8 +387,7 @@ void text_add_separator(struct text *self, int index, int count, const char *las
         text_add(self, index + 1 == count ? last : ", ");
 }
 
-/* Lists the letters of the nodes, with `last` before the last one and `between` before the
- * others. */
+/* Joins node letters with `between`, using `last` as the final separator. */
 static struct short_text join_nodes(struct node_set set, const char *between, const char *last) {
     struct short_text out;
     struct text text = text_init(out.data, sizeof out.data);
@@ -418,8 +413,8 @@ struct short_text short_names(struct node_set set) {
     return set_is_empty(set) ? short_format("nobody") : join_nodes(set, ", ", " and ");
 }
 
-/* The units of durations.  `scale` turns a number into microseconds, or into thousandths of a
- * timer of the protocol.  The first rows are in the order of enum duration_unit. */
+/* Duration units.  `scale` converts to microseconds, or to thousandths of a protocol timer.  The
+ * first rows follow the order of enum duration_unit. */
 static const struct {
     const char *name;
     int64_t scale;
@@ -438,7 +433,7 @@ static const struct {
     { "m", 60 * US_PER_S, DURATION_US },
 };
 
-/* The units of a clock's offset, the largest first.  Here "d" is a day, not a hop. */
+/* Clock offset units, largest first.  Here "d" is a day, not a hop. */
 static const struct {
     const char *name;
     int64_t us;
@@ -467,7 +462,6 @@ struct short_text short_symbolic_duration(struct duration duration) {
     if (duration.unit == DURATION_US)
         return short_duration(duration.amount);
     return short_format("%s%s", short_decimal(duration.amount, 1000).data,
-                        /* The amount of a timer is in thousandths. */
                         units[duration.unit].name);
 }
 
@@ -486,7 +480,7 @@ struct short_text short_count(uint64_t count) {
 }
 
 struct short_text short_seconds(int64_t us) {
-    /* Count in steps of 50 ms, so that half a tenth rounds up. */
+    /* Round half up to tenths of a second. */
     const int64_t tenths = (us / (50 * US_PER_MS) + 1) / 2;
     return short_format("%lld.%d s", (long long)(tenths / 10), (int)(tenths % 10));
 }
@@ -502,7 +496,6 @@ struct short_text short_format(const char *format, ...) {
 }
 
 struct short_text short_time(int64_t us) {
-    /* These two are the lowest and the highest time, and stand for "no time". */
     if (us == TIME_PAST || us == TIME_NEVER)
         return short_format("-");
 
@@ -521,17 +514,16 @@ const char *node_name(uint8_t node) {
     return node < NODES_MAX ? names[node] : "nobody";
 }
 
-/* ---- reading --------------------------------------------------------------------------------- */
+/* ---- parsing ---- */
 
 size_t text_char_length(const char *string, size_t length) {
-    /* By RFC 3629 there are no overlong forms, no surrogates, and nothing above U+10FFFF. */
+    /* RFC 3629 forbids overlong forms, surrogates and values above U+10FFFF. */
     const unsigned char *at = (const unsigned char *)string;
     if (at[0] < 0x80)
         return 1;
 
     const size_t size = at[0] < 0xE0 ? 2 : at[0] < 0xF0 ? 3 : 4;
-    /* Bytes below 0xC2 continue a character or begin an overlong one; those above 0xF4 begin one
-     * beyond U+10FFFF. */
+    /* Lead bytes below 0xC2 are continuations or overlong; those above 0xF4 exceed U+10FFFF. */
     if (at[0] < 0xC2 || at[0] > 0xF4 || size > length)
         return 0;
 
@@ -615,8 +607,8 @@ bool text_parse_int(const char *string, size_t length, int64_t *out) {
     return true;
 }
 
-/* Parses digits[.digits] and multiplies by `scale`, rounding down.  Returns false if there is no
- * digit, any other character, or too large a number; the limit leaves space for the fraction. */
+/* Parses digits[.digits] and multiplies by `scale`, rounding down.  Returns false on a syntax error
+ * or overflow. */
 static bool parse_scaled(const char *string, size_t length, int64_t scale, int64_t *out) {
     const int64_t limit = INT64_MAX / 2 / scale;
     int64_t whole = 0, fraction = 0, weight = scale;
@@ -637,7 +629,7 @@ static bool parse_scaled(const char *string, size_t length, int64_t scale, int64
     }
 
     *out = whole * scale + fraction;
-    /* There must be a digit: neither "" nor "." is a number. */
+    /* Reject "" and ".". */
     return length > (point ? 1 : 0);
 }
 
@@ -650,8 +642,7 @@ bool text_parse_symbolic_duration(const char *string, size_t length, struct dura
     for (size_t i = 0; i < COUNT_OF(units); i++) {
         const size_t suffix = strlen(units[i].name);
         int64_t amount;
-        /* If "s" is tried on "5ms", the rest is no number, so the order of the units does not
-         * matter. */
+        /* The order of the units does not matter: "5ms" fails to parse with the unit "s". */
         if (length > suffix && memcmp(string + length - suffix, units[i].name, suffix) == 0 &&
             parse_scaled(string, length - suffix, units[i].scale, &amount)) {
             *out = (struct duration){ amount, units[i].unit };
@@ -692,7 +683,7 @@ bool text_parse_percent(const char *string, size_t length, uint32_t *out_ppm) {
     if (length > 0 && string[length - 1] == '%')
         length--;
     int64_t value;
-    /* One percent is 10000 parts in a million. */
+    /* 1% is 10000 ppm. */
     if (!parse_scaled(string, length, 10000, &value) || value > PPM_PER_ONE)
         return false;
 
@@ -702,7 +693,7 @@ bool text_parse_percent(const char *string, size_t length, uint32_t *out_ppm) {
 
 enum {
     NEAREST_WORD_MAX = 32,
-    LONG_WORD = 7, /* from so many letters on, a misspelt word may have two mistakes */
+    LONG_WORD = 7, /* words of this length or more tolerate two edits */
 };
 
 static bool is_same_letter(char a, char b) {
@@ -713,10 +704,10 @@ static size_t min_size(size_t a, size_t b) {
     return a < b ? a : b;
 }
 
-/* Returns how many bytes must be inserted, removed, changed or swapped with their neighbour to turn
- * `a` into `b` (the optimal string alignment distance).  Neither exceeds NEAREST_WORD_MAX. */
+/* Returns the optimal string alignment distance between `a` and `b`: insertions, deletions,
+ * substitutions and adjacent swaps.  Both lengths must be at most NEAREST_WORD_MAX. */
 static size_t edit_distance(const char *a, size_t a_length, const char *b, size_t b_length) {
-    /* [i][j]: from the first i bytes of `a` to the first j of `b` */
+    /* edits[i][j] is the distance between a[0, i) and b[0, j). */
     size_t edits[NEAREST_WORD_MAX + 1][NEAREST_WORD_MAX + 1] = { { 0 } };
     for (size_t j = 0; j <= b_length; j++)
         edits[0][j] = j;

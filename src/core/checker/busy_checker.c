@@ -1,9 +1,10 @@
-/* Tells the failures that a busy machine can explain from those that are certain.
+/* Separates certain failures from those that machine load can explain.
  *
- * Lost writes, a crash and a breach of safety are certain whatever the machine did.  A failure that
- * hangs on a time limit is in doubt if busy_explains() the miss, so this module follows how long
- * the trouble goes on.  A BUSY event comes after the waiting that it tells of, so the judgement can
- * change until the run ends.  It rests on events alone, so that a trace agrees with its run. */
+ * Lost writes, crashes and safety violations are always certain.  A missed time limit is uncertain
+ * if busy_explains() it, so this module tracks the length of the overrun.  An EVENT_BUSY arrives
+ * after the delay that it reports, so the classification can change until the run ends.  It depends
+ * only on events, so rechecking a trace gives the same result.
+ */
 #include "core/checker/busy_checker.h"
 
 #include <string.h>
@@ -22,10 +23,9 @@
 #include "core/trace/summary.h"
 #include "core/trace/summary_source.h"
 
-#define UNREPORTED_WAIT_US (500 * US_PER_MS) /* so much waiting may have had no BUSY event as yet  \
-                                              */
+#define UNREPORTED_WAIT_US (500 * US_PER_MS) /* delay that no EVENT_BUSY may have reported yet */
 
-/* ---- which failures hang on time ---- */
+/* ---- timing-dependent failures ---- */
 
 struct timed_failure timed_failure_from_limit(int64_t limit_us, int64_t until_us,
                                               enum overdue_kind overdue) {
@@ -34,7 +34,7 @@ struct timed_failure timed_failure_from_limit(int64_t limit_us, int64_t until_us
                                    .overdue = overdue };
 }
 
-/* Returns the span on which a violation hangs.  It is empty if the violation is certain. */
+/* Returns the interval on which a violation depends; it is empty if the violation is certain. */
 static struct timed_failure span_of_violation(const struct monitor *monitor,
                                               const struct event *event) {
     const struct subject_checker *checker = subject_checker_of(monitor->state.subject);
@@ -77,9 +77,9 @@ static bool is_certain(const struct monitor *monitor, const struct timed_failure
            checker->is_outage_certain(&monitor->state);
 }
 
-/* ---- for how long the trouble goes on ---- */
+/* ---- measuring the overrun ---- */
 
-/* Returns until when the outage that there was at at_us has lasted by now_us, or TIME_PAST. */
+/* Returns the end, as of now_us, of the outage in progress at at_us, or TIME_PAST. */
 static int64_t outage_end_us(const struct state *state, int64_t at_us, int64_t now_us) {
     const struct summary_source *source = summary_source_of(state);
     const struct outage outage = source->longest_outage != NULL
@@ -93,7 +93,7 @@ static void update_miss(struct missed_limit *miss, int64_t lasted_us, bool is_on
     miss->has_ended = !is_ongoing && miss->overrun_until_us > miss->until_us;
 }
 
-/* An outage goes on if it would grow without another event. */
+/* An outage is ongoing if it would grow without another event. */
 static void track_outage(struct missed_limit *miss, const struct state *state) {
     const int64_t lasted_us = outage_end_us(state, miss->until_us, state->now_us);
     const int64_t soon_us = time_plus(state->now_us, US_PER_S);
@@ -104,7 +104,7 @@ static bool is_split(const struct state *state) {
     return !set_is_empty(summary_split_brain_at(state, state->now_us));
 }
 
-/* Notes for how long the trouble of a failure has gone on by now. */
+/* Updates how long the failure condition has lasted. */
 static void track_failure(struct timed_failure *self, const struct state *state) {
     const struct availability now = state_availability(state, state->now_us);
     struct missed_limit *miss = &self->miss;
@@ -132,12 +132,11 @@ static void track_failure(struct timed_failure *self, const struct state *state)
     }
 }
 
-/* Is it of the limit on all outages, whatever has caused them? */
 static bool is_downtime_violation(const struct main_failure *failure) {
     return failure->is_violation && failure->property == PROPERTY_DOWNTIME_LIMIT;
 }
 
-/* Returns in what way a cluster lacks the one leader that was due. */
+/* Classifies why the cluster does not have exactly one leader. */
 static enum overdue_kind classify_outage(const struct state *state,
                                          const struct main_failure *failure) {
     if (state->availability.failovers.leader == NODE_NONE)
@@ -146,15 +145,14 @@ static enum overdue_kind classify_outage(const struct state *state,
                                                                                : OVERDUE_OUTAGE;
 }
 
-/* ---- the judgement ---- */
+/* ---- classification ---- */
 
-/* Keeps the failure that says more; of two alike, the one that is kept already. */
+/* On a tie, keeps *main. */
 static void keep_higher_rank(struct main_failure *main, const struct main_failure *other) {
     if (other->rank > main->rank)
         *main = *other;
 }
 
-/* Adds a failure to those that are certain, or to those that are in doubt. */
 static void classify_failure(const struct monitor *monitor, const struct timed_failure *timed,
                              struct main_failure *certain, struct main_failure *uncertain) {
     keep_higher_rank(busy_explains(&monitor->state.busy, &timed->miss) ? uncertain : certain,
@@ -198,7 +196,7 @@ bool busy_checker_event(struct monitor *monitor, const struct event *event) {
         self->error_until_us = event->span_until_us;
     }
 
-    /* What a later fault adds to an outage says nothing about an earlier deadline. */
+    /* Downtime added by a later fault is irrelevant to an earlier deadline. */
     const bool is_fault = event->kind == EVENT_COMMAND && command_is_fault(&event->command);
     for (struct timed_failure *timed = self->timed; timed < self->timed + self->count; timed++) {
         track_failure(timed, &monitor->state);
@@ -209,7 +207,7 @@ bool busy_checker_event(struct monitor *monitor, const struct event *event) {
     return self->count > 0;
 }
 
-/* Returns when the trouble will have outlasted the waiting, which may go on all the while. */
+/* Returns when the overrun will exceed the load-induced delay, which may still be growing. */
 static int64_t outlasts_waiting_us(const struct state *state, const struct missed_limit *miss) {
     const int64_t waited_us = busy_waited_us(&state->busy, miss->from_us, state->now_us);
     if (waited_us == 0)

@@ -1,18 +1,17 @@
-/* Judges the properties that are the same for every subject: S7 (channel) and O1 (downtime limit).
- * An outage is a time in which no leader can act.
+/* Checks the channel and downtime limit properties, which apply to every subject.
  *
- * A new property needs a row in PROPERTIES (trace/property.h) and a check in one of the two
- * hooks at the end of this file.  Lists, help, reports and `expect violation` follow from the
- * row.  For example, in common_checker_before():
+ * A new property needs a row in PROPERTIES (trace/property.h) and a check in one of the two hooks
+ * at the end of this file.  Lists, help, reports and `expect violation` are generated from the row.
+ * For example, in common_checker_before():
  *
- *     if (event->kind == EVENT_SEND && monitor->state.node[event->from].frozen)
- *         violations_add(&monitor->found, PROPERTY_S9, "%s sends while paused",
- *                        node_name(event->from));
+ *    if (event->kind == EVENT_SEND && monitor->state.node[event->from].paused)
+ *        violations_add(&monitor->found, PROPERTY_QUIET_PAUSE, "%s sends while paused",
+ *                       node_name(event->from));
  *
  * A node's term changes with EVENT_ROLE and EVENT_VOTE, and in the built-in election with
- * EVENT_START.  A program's may be TERM_NONE, or include a name: see term_number().  The monitor
- * drops a violation in runs that the row does not name.  What a check must remember goes into
- * `struct monitor` (checker/monitor.h) above `state`, where it starts as zero.
+ * EVENT_START.  A program's term may be TERM_NONE or include a name; see term_number().  The
+ * monitor drops violations of properties that do not apply to the run.  A check's own state goes
+ * into `struct monitor` (checker/monitor.h) above `state`, where it is zero-initialized.
  */
 #include "core/checker/common_checker.h"
 
@@ -31,25 +30,18 @@
 #include "core/trace/state.h"
 #include "core/trace/summary_source.h"
 
-/* ---- S7 (channel): what arrives was sent, in order, and not across a cut or to a node that is
- * down ----
- *
- * The messages in flight are kept in the array `in_flight`, sorted by id.  The slot of a message
- * that has arrived is only marked as ended, so that the array need not be shifted each time.
- */
+/* ---- channel: messages arrive only if sent, in order, over intact links, at live nodes ---- */
 
-enum {
-    COMPACT_THRESHOLD = 256
-}; /* slots are freed in bulk, once they outnumber the others by this */
+enum { COMPACT_THRESHOLD = 256 }; /* compact once ended slots outnumber the others by this */
 
-/* Reports a violation of S7 (channel).  `problem` completes "message 7 from A to B ...". */
+/* Reports a channel violation.  `problem` completes "message 7 from A to B ...". */
 static void report_message(struct monitor *monitor, const struct event *event,
                            const char *problem) {
     violations_add(&monitor->found, PROPERTY_CHANNEL, "message %" PRIu64 " from %s to %s %s",
                    event->id, node_name(event->from), node_name(event->to), problem);
 }
 
-/* Removes the slots of messages that have arrived or were lost, and keeps the others in order. */
+/* Removes the slots of ended messages, preserving the order. */
 static void compact_slots(struct channel_checker *self) {
     const uint32_t end = self->in_flight_count + self->ended_count;
     struct in_flight_message *dest = self->in_flight;
@@ -61,7 +53,6 @@ static void compact_slots(struct channel_checker *self) {
     self->ended_count = 0;
 }
 
-/* Records a message that has been sent, after checking that its id is above all earlier ones. */
 static void check_send(struct monitor *monitor, const struct event *event) {
     struct channel_checker *self = &monitor->channel;
     if (event->id <= self->last_id) {
@@ -77,23 +68,23 @@ static void check_send(struct monitor *monitor, const struct event *event) {
         return;
     }
 
-    /* Each cut of a link raises its generation, which shows later whether it was cut meanwhile. */
+    /* Each cut increments the link's generation, which reveals cuts while the message is in
+     * flight. */
     const uint32_t generation = monitor->state.cuts.generation[event->from][event->to];
     self->in_flight[self->in_flight_count++ + self->ended_count] =
         (struct in_flight_message){ event->id, generation,       event->from,
                                     event->to, event->reordered, false };
 }
 
-/* Takes a message out of flight: it was `delivered`, or else lost on its way.  Either way it
- * must have been sent on this link.  A delivery also needs a live receiver, a link that has not
- * been cut since the sending, and the order of sending, unless the fault `reorder` hit the
- * message. */
+/* Checks a message that was delivered or lost.  It must have been sent on this link.  A delivery
+ * also requires a live receiver, no cut since the send, and FIFO order unless `reorder` affected
+ * the message. */
 static void check_arrival(struct monitor *monitor, const struct event *event, bool delivered) {
     struct channel_checker *self = &monitor->channel;
     const uint32_t end = self->in_flight_count + self->ended_count;
 
-    /* Binary search for its slot.  Ids rise, so at most `later` slots follow it; usually exactly
-     * that many do, and the search ends at once. */
+    /* Binary search.  IDs increase, so at most `later` slots follow the message; usually exactly
+     * that many do, and the search ends immediately. */
     const uint64_t later = self->last_id - event->id;
     uint32_t low = later < end ? end - 1 - (uint32_t)later : 0;
 
@@ -126,8 +117,7 @@ static void check_arrival(struct monitor *monitor, const struct event *event, bo
         else if (monitor->state.cuts.generation[from][to] != message->generation)
             report_message(monitor, event,
                            "was delivered although its link was cut since it was sent");
-        /* `last` is the highest id delivered in order on this link.  A message that `reorder`
-         * held back may come at any time, and does not count for it. */
+        /* Messages held back by `reorder` are exempt from the order check. */
         if (!message->reordered && event->id < *last)
             report_message(monitor, event, "was overtaken on its link");
         else if (!message->reordered)
@@ -141,13 +131,13 @@ static void check_arrival(struct monitor *monitor, const struct event *event, bo
         compact_slots(self);
 }
 
-/* ---- O1 (downtime limit): no outage is longer than `max-downtime` ---- */
+/* ---- downtime limit: no outage is longer than `max-downtime` ---- */
 
 /* Returns when the current outage will exceed `max-downtime`, or when the first leader is due.
- * Returns TIME_NEVER if no limit is set, if a leader can act and commit, or if this has been
+ * Returns TIME_NEVER if no limit is set, a leader can commit, or the outage was already
  * reported. */
 static int64_t outage_deadline_us(const struct monitor *monitor, const struct availability *now) {
-    /* An outage is identified by when it began.  The wait for the first leader began at 0. */
+    /* An outage is identified by its start time.  The wait for the first leader starts at 0. */
     const int64_t limit_us = monitor->header.max_downtime_us, from_us = now->last_outage.from_us;
     if (limit_us <= 0 || !set_is_empty(now->serving) || from_us == monitor->reported_outage_us)
         return TIME_NEVER;
@@ -156,7 +146,7 @@ static int64_t outage_deadline_us(const struct monitor *monitor, const struct av
     return time_plus(time_max(from_us, monitor->exempt_until_us), limit_us);
 }
 
-/* Reports O1 (downtime limit) once for an outage that has exceeded `max-downtime` by now_us. */
+/* Reports each outage that exceeds `max-downtime` once. */
 static void check_outage(struct monitor *monitor, int64_t now_us) {
     const int64_t limit_us = monitor->header.max_downtime_us;
     const struct availability now = state_availability(&monitor->state, now_us);
@@ -165,14 +155,14 @@ static void check_outage(struct monitor *monitor, int64_t now_us) {
 
     const struct summary_source *source = summary_source_of(&monitor->state);
     if (source->longest_outage != NULL) {
-        /* It knows better than a node that says it leads.  The longest outage of the whole run is
-         * reported only if it is too long and began after the last one reported. */
+        /* The subject's measurement is more reliable than reported roles.  Report the run's longest
+         * outage if it is too long and began after the last one reported. */
         outage = source->longest_outage(&monitor->state, 0, now_us);
         if (outage.length_us <= limit_us || outage.from_us <= monitor->reported_outage_us)
             return;
         deadline_us = outage.from_us + limit_us;
     } else if (!violations_is_overdue(&monitor->found, deadline_us)) {
-        /* An outage also begins without an event, when a lease expires. */
+        /* An outage can also begin without an event, when a lease expires. */
         (void)violations_is_overdue(&monitor->found, time_plus(now.until_us, limit_us));
         return;
     }
@@ -193,7 +183,7 @@ static void check_outage(struct monitor *monitor, int64_t now_us) {
 }
 
 int64_t common_checker_pending_until_us(const struct monitor *monitor, int64_t planned_end_us) {
-    /* The state cannot be asked about a time before its last event (state.now_us). */
+    /* The state cannot be queried for a time before its last event. */
     const struct availability now =
         state_availability(&monitor->state, time_max(planned_end_us, monitor->state.now_us));
     const int64_t outage_us = outage_deadline_us(monitor, &now);
@@ -201,10 +191,10 @@ int64_t common_checker_pending_until_us(const struct monitor *monitor, int64_t p
     return is_pending ? outage_us : TIME_PAST;
 }
 
-/* ---- the hooks ---- */
+/* ---- hooks ---- */
 
 void common_checker_before(struct monitor *monitor, const struct event *event) {
-    /* A message that arrived and was then ignored has a DELIVER and a DROP; it ends only once. */
+    /* A message that was delivered and then ignored has both a DELIVER and a DROP event. */
     const bool lost = event->kind == EVENT_DROP && !drop_table[event->drop_reason].arrived;
     if (event->kind == EVENT_SEND)
         check_send(monitor, event);

@@ -1,4 +1,4 @@
-/* How the built-in election is judged: by safety_checker.c and liveness_checker.c together. */
+/* Combines safety_checker.c and liveness_checker.c to check the built-in election. */
 #include "core/checker/election_checker.h"
 
 #include "core/base/node.h"
@@ -22,7 +22,7 @@ static void election_before(struct monitor *monitor, const struct event *event) 
 }
 
 static void election_after(struct monitor *monitor, const struct event *event) {
-    /* Most events are messages.  While the liveness judge is idle, they cannot concern it. */
+    /* Fast path: messages cannot affect the liveness checker while it is idle. */
     const bool is_message =
         event->kind == EVENT_SEND || event->kind == EVENT_DELIVER || event->kind == EVENT_DROP;
     const bool idle = is_message && event->t_us < monitor->liveness.idle_until_us;
@@ -30,7 +30,7 @@ static void election_after(struct monitor *monitor, const struct event *event) {
         liveness_checker_event(monitor, event);
 }
 
-/* Up to idle_until_us, none of the liveness judge's deadlines can have passed. */
+/* No liveness deadline can expire before idle_until_us. */
 static void election_time(struct monitor *monitor, int64_t now_us) {
     (void)now_us;
     if (monitor->liveness.is_enabled &&
@@ -46,8 +46,7 @@ static struct timed_failure election_span(const struct monitor *monitor,
                                     OVERDUE_OUTAGE);
 }
 
-/* Returns the deadline of L1 (recovery) if its time had begun by planned_end_us, so that a run that
- * was to end then can wait for it.  Otherwise returns TIME_PAST. */
+/* Returns the recovery deadline if its timer started by planned_end_us, or TIME_PAST. */
 static int64_t election_pending_until_us(const struct monitor *monitor, int64_t planned_end_us) {
     const struct liveness_checker *liveness = &monitor->liveness;
     const bool was_running = liveness->deadline_us != TIME_NEVER &&
@@ -55,14 +54,13 @@ static int64_t election_pending_until_us(const struct monitor *monitor, int64_t 
     return was_running ? liveness->deadline_us : TIME_PAST;
 }
 
-/* Lists the properties of the built-in election that could not be judged by now_us.  Those of
- * liveness need a quorum and sound timers.  L1 (recovery) is also unjudged if nobody leads and
- * the faults that last have set it no deadline. */
+/* Liveness cannot be checked without a quorum and valid timers.  Recovery is also unchecked if
+ * there is no leader and persistent faults prevented a deadline from being set. */
 static struct unchecked election_unchecked(const struct monitor *monitor, int64_t now_us) {
     const struct state *state = &monitor->state;
     const struct liveness_checker *liveness = &monitor->liveness;
 
-    /* An agreed leader has met its deadline, and a violation has missed one. */
+    /* An agreed leader implies a met deadline, and a violation a missed one. */
     const bool had_deadline = liveness->deadline_us != TIME_NEVER ||
                               liveness->agreed_leader != NODE_NONE ||
                               state->violation_counts[PROPERTY_RECOVERY] > 0;

@@ -1,4 +1,4 @@
-/* Words what program_checker.c has noticed besides violations. */
+/* Formats hints from the observations of program_checker.c. */
 #include "core/checker/hints.h"
 
 #include "core/base/node.h"
@@ -29,8 +29,7 @@ bool hint_non_voters(const struct monitor *monitor, struct text *out) {
     return true;
 }
 
-/* If two leaders were cut off from each other in an election without a quorum, says that this is
- * to be expected.  Returns whether it wrote a hint. */
+/* Explains that an election without a quorum has two leaders during a partition. */
 static bool hint_overlap(const struct monitor *monitor, struct text *out) {
     if (!monitor->programs.overlap_was_partitioned || !monitor->programs.elects_without_majority)
         return false;
@@ -40,8 +39,8 @@ static bool hint_overlap(const struct monitor *monitor, struct text *out) {
     return true;
 }
 
-/* Names a failure to recover while some links were cut, and what is usually done against it
- * (Ongaro's thesis, sections 6.2 and 9.6).  Returns whether it wrote a hint. */
+/* Names the usual fix for a failure to recover under a one-way or partial partition (Ongaro's
+ * thesis, sections 6.2 and 9.6). */
 static bool hint_partition(const struct monitor *monitor, struct text *out) {
     if (monitor->programs.stuck_partition == STUCK_ONE_WAY)
         text_add(out, "no progress under a one-way partition: see check-quorum");
@@ -61,8 +60,8 @@ bool hint_for_program(const struct monitor *monitor, struct text *out) {
     const char *type = monitor->header.programs.leader_sends;
     const bool has_option = type[0] != '\0';
 
-    /* The way of showing a leader works if that type was sent, or, without the option, if some
-     * node has told of its state.  Without any message there are no types to suggest. */
+    /* Leader detection works if the given type was sent or, without the option, if a node reported
+     * its state. */
     const bool can_detect_leader =
         has_option ? monitor_has_sent(monitor, type) : monitor->programs.has_reports;
     if (can_detect_leader || verdict->type_count == 0 ||

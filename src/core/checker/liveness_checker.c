@@ -1,25 +1,23 @@
-/* Judges the liveness of the built-in election, unless its timers break an inequality.
- * election/timers.h defines the letters.
+/* Checks the liveness of the built-in election, unless its timers violate an inequality.  See
+ * election/timers.h for the symbols.
  *
- * Each disturbance (a command, start, stop or change of membership) begins a phase.  A phase is
- * judged only if no link has a fault, all clocks are within rho, and a quorum is awake and
+ * Each disturbance (a command, start, stop or membership change) begins a phase.  A phase is
+ * checked only if no link has a fault, all clocks are within rho, and a quorum is running and
  * connected.
  *
- * L1 (recovery).  With clean cuts or none, the group with the quorum agrees on a leader within
- * L+P+max(E+4R, 2H+2R).  After the crash of an agreed leader the bound is P+E+3R; after a leader
- * resigned whom all acknowledged, 3R.  The quorum `active` adds L for each queued change of
- * membership and P+H+R for a joining node.  Time counts from when the last delayed message is in.
- * In a half-connected ring some node leads within the long bound and keeps leading, though it need
- * not serve every node.  Heartbeats are always lost there, so this needs L >= 2H+R.
- * With `recover`, a node of that group must also lead so soon after the disturbance, and no bound
- * is shorter than that.
+ * Recovery: with clean partitions or none, the group with the quorum agrees on a leader within
+ * L+P+max(E+4R, 2H+2R).  The bound is P+E+3R after an agreed leader crashes, and 3R after a leader
+ * that all nodes follow resigns.  The quorum `active` adds L per queued membership change and P+H+R
+ * for a joining node.  Time counts from the arrival of the last delayed message.  Under a partial
+ * partition, some node must become leader within the longer bound and stay leader, but need not
+ * serve every node.  Heartbeats are always lost there, so this requires L >= 2H+R.  With `recover`,
+ * a node of the quorum must also lead within that time of the disturbance, and no bound is shorter.
  *
- * L2 (start).  If all start together and nothing else happens, there is a lease within 2R + N*D.
+ * First election: if all nodes start together undisturbed, a lease is granted within 2R + N*D.
  *
- * L3 (stability).  Revivals and crashes of followers neither depose the leader nor let its lease
- * lapse.  The leader that is held to this is called `stable_leader`.  A crash can swallow one
- * heartbeat, so L3 is suspended (`is_stability_suspended`) until the next renewal if L < 2H+R,
- * after a second crash within L, and after any other fault.
+ * Stability: revivals and follower crashes neither depose the leader nor let its lease expire.  A
+ * crash can lose one heartbeat, so the check is suspended until the next renewal if L < 2H+R, after
+ * a second crash within L, and after any other fault.
  */
 #include "core/checker/liveness_checker.h"
 
@@ -63,8 +61,8 @@ void liveness_checker_init(struct monitor *monitor) {
     };
 }
 
-/* Returns the awake nodes of the group that has a quorum, or the empty set if no group has.  The
- * cuts must be clean, so that a node's neighbours are its whole group. */
+/* Returns the running nodes of the group that has a quorum, or the empty set.  Requires clean
+ * partitions, so that a node's neighbours are its whole group. */
 static struct node_set quorum_group(const struct state *state) {
     const struct node_set running = state_running(state);
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
@@ -78,8 +76,7 @@ static struct node_set quorum_group(const struct state *state) {
     return SET_EMPTY;
 }
 
-/* Returns the nodes that now acknowledge `leader`.  It is among them itself while its lease
- * runs. */
+/* Returns the nodes that follow `leader`, including itself while its lease is valid. */
 static struct node_set followers_of(const struct state *state, uint8_t leader) {
     struct node_set followers = SET_EMPTY;
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
@@ -89,25 +86,24 @@ static struct node_set followers_of(const struct state *state, uint8_t leader) {
     return followers;
 }
 
-/* Is no link cut and no node paused?  Nodes may be dead. */
+/* Returns true if no link is cut and no node is paused.  Nodes may be down. */
 static bool is_intact(const struct state *state) {
     return !cuts_any(&state->cuts) && set_equal(state_running(state), state_live(state));
 }
 
-/* Begins a new phase after a disturbance, and sets the deadline of L1 (recovery) if the phase is
- * one that is judged.  `cause` selects the bound: it is shorter after a leader's crash or
- * resignation. */
+/* Begins a new phase and, if it can be checked, sets the recovery deadline.  `cause` selects the
+ * bound. */
 static void begin_phase(struct liveness_checker *self, const struct state *state,
                         enum disturbance cause) {
     const struct timers *timers = &state->elect.timers;
-    /* A half-connected ring holds its leader to leading only within one phase. */
+    /* Under a partial partition, the leader must be stable only within one phase. */
     if (self->is_partial_partition)
         self->stable_leader = NODE_NONE;
     self->is_partial_partition = false;
     self->agreed_leader = NODE_NONE;
     self->deadline_us = TIME_NEVER;
 
-    /* No leader is owed while messages are delayed or lost, a clock is beyond rho, or no quorum
+    /* No leader is required while messages are delayed or lost, a clock exceeds rho, or no quorum
      * is connected. */
     if (state->link_faults != 0)
         return;
@@ -131,7 +127,7 @@ static void begin_phase(struct liveness_checker *self, const struct state *state
     else
         self->bound_us = timers_recovery_us(timers);
 
-    /* Queued changes of membership are made one at a time, with a wait between them. */
+    /* Queued membership changes are applied one at a time, with a delay between them. */
     if (state->elect.policy == QUORUM_ACTIVE) {
         const int changes = set_count(state->joining) + set_count(state->leaving);
         self->bound_us += changes * timers_membership_delay_us(timers);
@@ -139,7 +135,7 @@ static void begin_phase(struct liveness_checker *self, const struct state *state
             self->bound_us += timers_join_delay_us(timers);
     }
 
-    /* Messages from before the fault ended may still be on their way. */
+    /* Messages sent during the fault may still be in flight. */
     if (self->drained_us > state->now_us)
         self->bound_us += self->drained_us - state->now_us;
     self->bound_us = time_max(self->bound_us, self->recover_us);
@@ -152,7 +148,7 @@ static int64_t next_limit_check_us(const struct liveness_checker *self) {
     return self->deadline_us != TIME_NEVER ? self->leader_due_us : TIME_NEVER;
 }
 
-/* Checks `recover`.  A lease may date from before the fault, so it counts only until it expires. */
+/* Checks `recover`.  A lease may predate the fault, so it counts only until it expires. */
 static void check_recover_limit(struct monitor *monitor) {
     struct liveness_checker *self = &monitor->liveness;
     const struct state *state = &monitor->state;
@@ -174,28 +170,27 @@ static void check_recover_limit(struct monitor *monitor) {
     }
 }
 
-/* A change of membership begins a phase, but is no fault: it does not restart `recover`. */
+/* A membership change begins a phase, but does not restart `recover`. */
 static void begin_membership_phase(struct liveness_checker *self, const struct state *state) {
     const int64_t due_us = next_limit_check_us(self);
     begin_phase(self, state, ANY_DISTURBANCE);
     self->leader_due_us = time_min(self->leader_due_us, due_us);
 }
 
-/* Begins a phase after a fault began or ended.  Running leases may date from before, so L3
- * (stability) is suspended until the leader has renewed its lease. */
+/* Begins a phase after a fault began or ended.  The current lease may predate that, so the
+ * stability check is suspended until it is renewed. */
 static void suspend_stability(struct liveness_checker *self, const struct state *state) {
     self->stable_leader = NODE_NONE;
     self->is_stability_suspended = true;
     begin_phase(self, state, ANY_DISTURBANCE);
 }
 
-/* Returns what is broken if the leader that had to keep leading has not: in a half-connected ring
- * L1 (recovery), elsewhere L3 (stability). */
+/* Returns the property that is violated if the stable leader stops leading. */
 static enum property lost_leader_property(const struct liveness_checker *self) {
     return self->is_partial_partition ? PROPERTY_RECOVERY : PROPERTY_STABILITY;
 }
 
-/* Ends the text of such a violation, and sees to it that it is reported only once. */
+/* Completes the violation text and prevents a second report. */
 static void finish_lost_leader_report(struct liveness_checker *self, struct text *text) {
     text_addf(text, " although %s",
               self->is_partial_partition
@@ -204,8 +199,7 @@ static void finish_lost_leader_report(struct liveness_checker *self, struct text
     self->stable_leader = NODE_NONE;
 }
 
-/* Reports that an event has ended the steady leader's reign.  `suffix` follows the name of `node`.
- */
+/* Reports the loss of the stable leader.  `suffix` follows the name of `node` in the text. */
 static void report_lost_leader(struct monitor *monitor, uint8_t node, const char *suffix) {
     struct text text = violations_add(&monitor->found, lost_leader_property(&monitor->liveness),
                                       "%s%s", node_name(node), suffix);
@@ -220,8 +214,8 @@ void liveness_checker_time(struct monitor *monitor) {
     const int64_t deadline_us = self->deadline_us;
     if (violations_is_overdue(found, deadline_us)) {
         const struct short_text bound = short_time(self->bound_us);
-        /* A half-connected ring need not agree.  Whoever leads at the deadline must keep
-         * leading. */
+        /* Agreement is not required under a partial partition, but the leader at the deadline must
+         * remain leader. */
         if (self->is_partial_partition)
             self->stable_leader = state_leader(&monitor->state, deadline_us);
 
@@ -259,8 +253,8 @@ void liveness_checker_time(struct monitor *monitor) {
     }
 }
 
-/* Takes note of a scenario's command.  Any command but a note ends the undisturbed start that L2
- * (start) is about; one that changes links or clocks also begins a phase. */
+/* Any disturbing command cancels the first election check.  One that changes links or clocks also
+ * begins a phase. */
 static void on_command(struct liveness_checker *self, const struct state *state,
                        const struct command *command) {
     const enum command_kind kind = command->kind;
@@ -269,11 +263,11 @@ static void on_command(struct liveness_checker *self, const struct state *state,
 
     self->start_deadline_us = TIME_NEVER;
 
-    /* These are judged by the stop, start or change of role that follows. */
+    /* These are handled at the stop, start or role change that follows. */
     if (command_kills(kind) || kind == COMMAND_REVIVE || kind == COMMAND_RESIGN)
         return;
-    /* If links had a fault until now, messages may yet arrive late: by the longest delay, by up
-     * to four hops that `reorder` holds them back, and by their own hop. */
+    /* After a link fault, a message may still be late by the longest delay, up to four hops of
+     * `reorder`, and its own hop. */
     if (self->has_link_faults)
         self->drained_us = state->now_us + self->max_delay_us + 5 * state->elect.timers.hop_us;
     if (kind == COMMAND_DELAY)
@@ -283,12 +277,11 @@ static void on_command(struct liveness_checker *self, const struct state *state,
     suspend_stability(self, state);
 }
 
-/* Begins a phase after `node` has crashed, and decides whether the steady leader must still keep
- * leading. */
+/* Begins a phase after a crash, and decides whether the stable leader must still lead. */
 static void on_stop(struct liveness_checker *self, const struct state *state, uint8_t node) {
     const struct timers *timers = &state->elect.timers;
-    /* A node takes the heartbeat it was to forward with it.  The default lease outlasts the loss
-     * of one heartbeat (timers_tolerate_lost_heartbeat(): L >= 2H+R), but not of two within L. */
+    /* A crashed node may lose the heartbeat that it was to forward.  The default lease survives one
+     * lost heartbeat, but not two within L. */
     const bool is_second_crash =
         self->crash_us != TIME_PAST && state->now_us - self->crash_us < timers->lease_us;
     if (is_second_crash || !timers_tolerate_lost_heartbeat(timers))
@@ -296,7 +289,7 @@ static void on_stop(struct liveness_checker *self, const struct state *state, ui
 
     self->crash_us = state->now_us;
 
-    /* A revived node is live but waits for P, so only followers can renew the lease. */
+    /* A revived node cannot vote for P, so only followers can renew the lease. */
     const struct node_set voters =
         set_intersect(followers_of(state, self->stable_leader), state_running(state));
     if (self->stable_leader == node || self->is_stability_suspended ||
@@ -305,20 +298,18 @@ static void on_stop(struct liveness_checker *self, const struct state *state, ui
     begin_phase(self, state, self->agreed_leader == node ? LEADER_CRASHED : ANY_DISTURBANCE);
 }
 
-/* Takes note of a lease that was granted or renewed.  It meets L2 (start), may end the
- * suspension of L3 (stability), and is a violation if another node had to keep leading. */
+/* A lease completes the first election and may resume the stability check.  It is a violation if
+ * another node is the stable leader. */
 static void on_lease(struct monitor *monitor, const struct event *event) {
     struct liveness_checker *self = &monitor->liveness;
     self->start_deadline_us = TIME_NEVER;
-    /* Only a lease of the agreed leader ends the suspension, and only once no delayed message is
-     * left. */
+    /* Resume only on a lease of the agreed leader, after all delayed messages have arrived. */
     if (self->is_stability_suspended && self->agreed_leader == event->node &&
         event->t_us >= self->drained_us) {
-        /* A heartbeat that took no longer than one round shows that the ring works again.  A
-         * lease counts from the sending of its heartbeat, so L - R of it is then left, give or
-         * take the drift of the leader's clock (slack_us). */
+        /* The ring works again if the heartbeat took at most one round.  Then L - R of the lease
+         * remains, give or take the leader's clock drift. */
         const struct timers *timers = &monitor->state.elect.timers;
-        /* slack_us is twice L * rho, rounded up; the million of ppm is divided out in two steps. */
+        /* 2 * L * rho, rounded up. */
         const int64_t slack_us = 2 * (timers->lease_us / 1000 * timers->drift_ppm / 1000 + 1);
         self->is_stability_suspended =
             event->lease_until_us - event->t_us < timers->lease_us - timers->ring_us - slack_us;
@@ -331,15 +322,14 @@ static void on_lease(struct monitor *monitor, const struct event *event) {
                            text_temp(" leads instead of %s", node_name(self->stable_leader)));
 }
 
-/* Begins a phase after `leader` has resigned.  The short bound of a hand-over applies only if
- * there is another node and every live node gets the resignation at once; otherwise it counts as
- * a fault. */
+/* Begins a phase after a resignation.  The short handover bound applies only if another node is up
+ * and every live node receives the resignation promptly; otherwise it counts as a fault. */
 static void on_resign(struct liveness_checker *self, const struct state *state, uint8_t leader) {
     const struct node_set live = state_live(state);
     const struct node_set unaware =
         set_minus(set_without(live, leader), followers_of(state, leader));
 
-    /* A node that has had late answers waits longer than TH before it skips a dead one. */
+    /* After late acknowledgements, a node waits longer than TH before it skips a failed node. */
     const bool may_skip_late =
         self->drained_us != TIME_PAST && set_count(live) < state->elect.nodes;
     if (self->is_stability_suspended || may_skip_late || set_count(live) < 2 ||
@@ -368,7 +358,7 @@ void liveness_checker_event(struct monitor *monitor, const struct event *event) 
     case EVENT_PAUSE:
     case EVENT_RESUME:
         self->drained_us =
-            time_max(self->drained_us, event->t_us); /* its messages wait meanwhile */
+            time_max(self->drained_us, event->t_us); /* its messages queue up meanwhile */
         suspend_stability(self, state);
         break;
     case EVENT_LEASE:
@@ -382,10 +372,10 @@ void liveness_checker_event(struct monitor *monitor, const struct event *event) 
         break;
     case EVENT_MEMBERSHIP:
         if (state->elect.policy != QUORUM_ACTIVE)
-            break; /* membership then does not affect the quorum */
-        /* The leader could not renew while a removal that restores its quorum was queued, so the
-         * rest of its lease proves nothing.  That does not apply if the leader is still steady,
-         * nor to an event at the very time of a crash, which on_stop() has judged. */
+            break; /* membership does not affect the quorum */
+        /* The leader could not renew while the removal that restores its quorum was queued, so its
+         * remaining lease proves nothing.  This does not apply to a stable leader, nor at the
+         * instant of a crash, which on_stop() handles. */
         if (self->stable_leader == NODE_NONE && state->now_us != self->crash_us)
             self->is_stability_suspended = true;
         begin_membership_phase(self, state);
@@ -394,15 +384,13 @@ void liveness_checker_event(struct monitor *monitor, const struct event *event) 
         break;
     }
 
-    /* L1 (recovery) is met once the group agrees on one of its nodes; then L3 (stability) applies.
-     */
+    /* Recovery is complete once the group agrees on one of its nodes; then stability applies. */
     if (self->deadline_us != TIME_NEVER && !self->is_partial_partition) {
-        /* While agreement is awaited any message may bring it, so the monitor must skip none. */
+        /* Any message may complete the agreement, so the monitor must not skip any. */
         self->idle_until_us = TIME_PAST;
         if (set_is_empty(state->availability.leaders))
             return;
 
-        /* `leader` may be NODE_NONE, which is in no set. */
         const struct node_set group = quorum_group(state);
         const uint8_t leader = state_agreed_leader(state, group, state->now_us);
         if (!set_has(group, leader))
@@ -414,7 +402,7 @@ void liveness_checker_event(struct monitor *monitor, const struct event *event) 
             self->stable_leader = leader;
     }
 
-    /* Until the next deadline, the monitor need not call this judge for messages or for time. */
+    /* The monitor can skip messages and time checks until the next deadline. */
     const int64_t lease_us = self->stable_leader == NODE_NONE
                                  ? TIME_NEVER
                                  : state->node[self->stable_leader].lease_until_us;

@@ -1,10 +1,5 @@
-/* The monitor of a run.  It numbers and counts each event, passes it on, folds it into the state
- * (updates the state by it) and calls the judges, which check the properties.  The judges
- * collect what is broken in self->found, and the monitor passes each of those on as an
- * EVENT_VIOLATION.
- *
- * The subject brings most of the judges; see checker/subject_checker.h.
- */
+/* Feeds each event to the state and the checkers, and emits the violations that they collect in
+ * self->found.  The subject supplies most checkers; see checker/subject_checker.h. */
 #include "core/checker/monitor.h"
 
 #include <string.h>
@@ -30,8 +25,7 @@
 #include "core/trace/state_fold.h"
 #include "core/trace/subject.h"
 
-/* Returns the index of a program's message type in the verdict, or type_count if it is not
- * there. */
+/* Returns the index of a message type in the verdict, or type_count if it is absent. */
 static int find_type(const struct trace_verdict *verdict, const char *type) {
     int i = 0;
     while (i < verdict->type_count && !text_equal(verdict->type[i].name, type))
@@ -45,7 +39,6 @@ bool monitor_has_sent(const struct monitor *self, const char *type) {
 
 /* ---- events ---- */
 
-/* Receives an event from an engine through the monitor's sink. */
 static void put(struct event_sink *sink, const struct event *event) {
     monitor_event((struct monitor *)sink, event);
 }
@@ -53,9 +46,8 @@ _Static_assert(offsetof(struct monitor, sink) == 0, "put() finds the monitor fro
 
 void monitor_init(struct monitor *self, const struct trace_header *header,
                   struct event_sink *downstream) {
-    /* The large arrays are not cleared: `test` does this for every seed.  Only the fields before
-     * `state` are, and the channel's counters before its array `flying`.  The other parts are
-     * set below or before they are used. */
+    /* `test` calls this for every seed, so avoid clearing the large arrays.  The fields not cleared
+     * here are initialized below or before use. */
     memset(self, 0, offsetof(struct monitor, state));
     memset(&self->channel, 0, offsetof(struct channel_checker, in_flight));
     self->sink.put = put;
@@ -84,9 +76,9 @@ bool monitor_violation_fails_run(const struct monitor *self, const struct event 
     return !violation->expected && (!depends_on_load || has_limit || self->strict_liveness);
 }
 
-/* Returns how much a failed expectation or a violation says about a run.  A program that has failed
- * explains whatever follows.  Lost data is the worst that can happen, and a violation of safety
- * weighs more than something that came late. */
+/* Ranks a failure by significance.  A failed program ranks highest, because it explains whatever
+ * follows.  Then come data loss, safety violations, and finally missed deadlines and
+ * expectations. */
 static int main_failure_rank(const struct event *event) {
     if (event->kind != EVENT_VIOLATION)
         return 1;
@@ -100,8 +92,8 @@ static int main_failure_rank(const struct event *event) {
     return is_late ? 1 : 2;
 }
 
-/* Sets the exit code of a run in which something has failed, and its main failure.  If a busy
- * machine can explain all failures the run is inconclusive, unless a signal has ended it. */
+/* Sets the main failure and the exit code of a failed run.  If machine load can explain all
+ * failures, the run is inconclusive, unless a signal ended it. */
 static void update_exit_code(struct monitor *self) {
     struct trace_verdict *verdict = &self->verdict;
     self->is_failure_uncertain = !busy_checker_main_failure(self, &self->main_failure);
@@ -111,7 +103,6 @@ static void update_exit_code(struct monitor *self) {
         verdict->exit = EXIT_INCONCLUSIVE;
 }
 
-/* Fails the run for this event. */
 static void record_failure(struct monitor *self, const struct event *event) {
     const bool is_violation = event->kind == EVENT_VIOLATION;
     const struct main_failure failure = {
@@ -127,8 +118,7 @@ static void record_failure(struct monitor *self, const struct event *event) {
     update_exit_code(self);
 }
 
-/* Adds a program's message, an expectation or a violation to the verdict.  A failed expectation or
- * a violation sets the exit status.  It also keeps the last warning. */
+/* Updates the verdict for a program's message, an expectation, a note, a violation or an error. */
 static void count_by_kind(struct monitor *self, const struct event *event) {
     struct trace_verdict *verdict = &self->verdict;
     if (event->kind == EVENT_SEND) {
@@ -145,7 +135,7 @@ static void count_by_kind(struct monitor *self, const struct event *event) {
     } else if (event->kind == EVENT_EXPECT && event->met) {
         verdict->expectations_met++;
     } else if (event->kind == EVENT_EXPECT && event->is_unexecuted) {
-        /* A fault that finds no node has tested nothing, and is no failure of the nodes. */
+        /* A fault that matched no node tested nothing, and is not a failure of the nodes. */
         verdict->expectations_failed++;
         verdict->commands_failed++;
         if (verdict->exit == EXIT_PASS)
@@ -172,18 +162,17 @@ static void count_by_kind(struct monitor *self, const struct event *event) {
     }
 }
 
-/* Adds an event to the verdict. */
 static inline void count_event(struct monitor *self, const struct event *event) {
     self->verdict.events++;
 
-    /* A message of the built-in election has a kind; a program's has a word of its own instead. */
+    /* Built-in messages have a kind; a program's messages have a type string. */
     if (event->kind == EVENT_SEND && event->message_type[0] == '\0')
         self->verdict.messages[event->message]++;
     else if (event->kind != EVENT_DELIVER)
         count_by_kind(self, event);
 }
 
-/* Gives the event the next sequence number, counts it and hands it to the receiver. */
+/* Numbers and counts the event and sends it downstream. */
 static void emit_event(struct monitor *self, const struct event *event) {
     struct event numbered = *event;
     numbered.seq = ++self->seq;
@@ -193,10 +182,9 @@ static void emit_event(struct monitor *self, const struct event *event) {
         self->downstream->put(self->downstream, &numbered);
 }
 
-/* Makes an EVENT_VIOLATION, passes it on and folds it into the state.  `cause` is the sequence
- * number of the event that broke the property.  The violation is marked as expected if it is
- * `is_exempt` or the scenario asks for it.  Time never falls in a trace, so one that is known only
- * in hindsight has the time of the last event, and says when it began. */
+/* Emits an EVENT_VIOLATION and applies it to the state.  `cause` is the sequence number of the
+ * violating event.  Trace time never decreases, so a violation detected in hindsight gets the time
+ * of the last event and records when it began. */
 static void emit_violation(struct monitor *self, const struct violation *violation, uint64_t cause,
                            bool is_exempt) {
     struct event event;
@@ -213,10 +201,9 @@ static void emit_violation(struct monitor *self, const struct violation *violati
     state_apply_event(&self->state, &event);
 }
 
-/* Passes on the violations in self->found, except those of properties that are not judged in
- * this run.  What is only ever found on request, as O1 (downtime limit) is, always applies.
- * may_exit says that the cause is the exit of a program that is allowed to exit, which excuses N1
- * (program). */
+/* Emits the violations in self->found, except for properties not checked in this run.  On-request
+ * properties always apply.  If `may_exit` is set, the event is a permitted program exit, so a node
+ * protocol violation is marked as expected. */
 static void emit_found_violations(struct monitor *self, bool may_exit) {
     const uint64_t cause = self->seq;
     for (int i = 0; i < self->found.count; i++) {
@@ -231,7 +218,7 @@ static void emit_found_violations(struct monitor *self, bool may_exit) {
     }
 }
 
-/* Folds the event into the state, and leaves what it breaks in self->found. */
+/* Applies the event to the state and collects its violations in self->found. */
 static inline void check_event(struct monitor *self, const struct event *event) {
     const struct subject_checker *checker = subject_checker_of(self->state.subject);
     self->found.count = 0;
@@ -256,7 +243,7 @@ static inline void check_event(struct monitor *self, const struct event *event) 
         update_exit_code(self);
 }
 
-/* Leaves the deadlines that were missed by now_us in self->found. */
+/* Collects the deadlines missed by now_us in self->found. */
 static inline void check_deadlines(struct monitor *self, int64_t now_us) {
     const struct subject_checker *checker = subject_checker_of(self->state.subject);
     self->found.count = 0;
@@ -301,7 +288,7 @@ void monitor_replay(struct monitor *self, const struct event *event) {
     check_event(self, event);
 }
 
-/* ---- at the end of a run ---- */
+/* ---- end of the run ---- */
 
 int64_t monitor_pending_until_us(const struct monitor *self, int64_t planned_end_us) {
     const struct subject_checker *checker = subject_checker_of(self->state.subject);

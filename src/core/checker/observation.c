@@ -10,7 +10,7 @@
 #include "core/trace/subject.h"
 #include "core/trace/summary.h"
 
-/* Could a node take over?  One that reports no term may not need a majority for that. */
+/* Returns true if a node could take over.  A node without terms may not need a majority. */
 static bool has_successor(const struct state *state) {
     const struct node_set standbys = set_minus(
         set_intersect(state_running(state), state_electable(state)), state_claimants(state));
@@ -22,16 +22,17 @@ static bool has_successor(const struct state *state) {
     return state_can_elect(state);
 }
 
-/* Is the leader missing or affected by a fault, while another node could take over? */
+/* Returns true if the leader is missing or affected by a fault, and another node could take
+ * over. */
 static bool is_failover_pending(const struct state *state) {
-    /* A microsecond later, a failover that has only just become due has a length. */
+    /* Add 1 us so that a failover that has just become due has a nonzero length. */
     const struct summary summary = summary_of(state, state->now_us + 1);
     return (summary.leadership == LEADERSHIP_NEVER || summary.failover_due_us > 0) &&
            has_successor(state);
 }
 
-/* Does a node still follow a leader that it cannot reach?  A polled role is no evidence of that:
- * a replica names its configured primary even after it has noticed the failure. */
+/* Returns true if a node still follows a leader that it cannot reach.  Polled roles are ignored: a
+ * replica names its configured primary even after detecting the failure. */
 static bool is_fault_unnoticed(const struct state *state) {
     if (state->subject->is_polled)
         return false;
@@ -62,7 +63,7 @@ void observation_event(struct observation *self, const struct state *state,
         event->kind == EVENT_DELIVER)
         return;
 
-    /* Leaders that come and go must not keep the run going. */
+    /* Flapping leaders must not extend the run indefinitely. */
     if (event->t_us > self->minimum_us && !self->awaits_reaction)
         return;
 

@@ -1,5 +1,6 @@
-/* A timeout counts only when the leader is gone for all nodes, for then the most impatient one acts
- * first.  The wait after a start does not count: many programs have another timer for that. */
+/* Timer estimation.  A timeout is measured only when all nodes have lost the leader, because then
+ * the shortest timeout fires first.  The wait after a start is ignored: many programs use a
+ * different timer for it. */
 #include "core/checker/observed_timers.h"
 
 #include <string.h>

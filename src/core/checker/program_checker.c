@@ -1,17 +1,16 @@
-/* Judges other people's programs by what they report: a role, and optionally a term, a lease and
+/* Checks external programs, based on what they report: a role, and optionally a term, a lease and
  * the leader that they follow.  The properties are:
  *
- *   N1 (program)            no program exits or breaks the protocol
- *   S1 (election safety)    with terms: one leader in a term
- *   S2 (single leader)      with leases: no two at once; without terms: two lead at once for at
- *                           most `overlap`
- *   S3 (vote and term)      with terms: a node's term never falls, not even after a restart
- *   S6 (known leader)       a node that is followed leads, or may have been chosen to
- *   L1 (recovery)           with `recover`: there is a leader that soon after the last fault, and
- *                           one of an older term lingers for no longer
+ *  node protocol     no program exits or violates the protocol
+ *  election safety   with terms: one leader per term
+ *  single leader     with leases: no overlap; without terms: at most `overlap`
+ *  vote and term     with terms: a node's term never decreases, even across restarts
+ *  known leader      a followed node is the leader, or may have been elected
+ *  recovery          with `recover`: a leader exists that soon after the last fault,
+ *                    and a leader of an older term steps down within that time
  *
- * `overlap` and `recover` are durations that the user gives.  The rules are the same for nodes that
- * are polled, but their reports need confirmation, and come too late for S6.
+ * `overlap` and `recover` are user settings.  Polled nodes follow the same rules, but their reports
+ * need confirmation and arrive too late for the known leader check.
  */
 #include "core/checker/program_checker.h"
 
@@ -44,14 +43,14 @@
 #include "core/trace/term.h"
 #include "core/trace/voters.h"
 
-/* A leader may learn that it leads from its own timer, or may have to ask another node first. */
+/* A node may learn that it leads only from a timer, or after querying another node. */
 #define GRACE_MIN_US US_PER_S
-/* All lines of one answer are read within this time. */
+/* All lines of one response are read within this time. */
 #define RESPONSE_US (25 * US_PER_MS)
 /* A run is extended by at most this much to wait for a message. */
 #define WAIT_MAX_US (10 * US_PER_S)
-/* A poll may read a role and a term at different moments, or a term that is not yet on the disk.
- * Its report is confirmed when it has stood for this long, which takes two more polls. */
+/* A poll may read the role and the term at different times, or a term that is not yet on disk.  A
+ * report is confirmed once it is unchanged for this long, which takes two more polls. */
 #define CONFIRM_US (500 * US_PER_MS)
 
 void program_checker_init(struct monitor *monitor) {
@@ -77,23 +76,23 @@ static bool applies(const struct monitor *monitor, enum property property) {
     return property_applies(property, monitor->header.subject, monitor->header.elect.policy);
 }
 
-/* Can an election be expected to succeed: is a majority of the voters awake and connected, and no
- * message delayed or lost? */
+/* Returns true if an election should succeed: a majority of the voters is running and connected,
+ * and no messages are delayed or lost. */
 static bool is_quiescent(const struct state *state) {
     return (state->link_faults & (1u << COMMAND_DELAY | 1u << COMMAND_LOSS)) == 0 &&
            set_is_empty(state->obstructed) && state_can_elect(state);
 }
 
-/* ---- S1 (election safety) and S3 (vote and term) ---- */
+/* ---- election safety, and vote and term ---- */
 
-/* Are the numbers that the nodes report durable terms of the election under test? */
+/* Returns true if the reported terms are durable terms of the election under test. */
 static bool has_durable_terms(const struct monitor *monitor) {
     return !monitor->header.programs.has_volatile_terms && !monitor->state.has_many_leaders &&
            applies(monitor, PROPERTY_VOTE_AND_TERM);
 }
 
-/* Notes for S6 (known leader) that a node leads a term: that refutes the claims about other nodes
- * in this term, but no earlier than now. */
+/* Records that `leader` leads `term`, which refutes claims about other nodes in that term as of
+ * now_us. */
 static void refute_claims(struct program_checker *self, uint8_t leader, uint32_t term,
                           int64_t now_us) {
     for (int i = 0; i < self->claim_count; i++) {
@@ -106,8 +105,7 @@ static void refute_claims(struct program_checker *self, uint8_t leader, uint32_t
     }
 }
 
-/* Records that a node leads, and reports S1 (election safety) for each other node that has led the
- * same term. */
+/* Records a leader, and reports each other node that has led the same term. */
 static void check_leader(struct monitor *monitor, uint8_t leader, uint32_t term) {
     struct program_checker_node *node = &monitor->programs.node[leader];
     node->ever_led = true;
@@ -133,8 +131,8 @@ static void check_leader(struct monitor *monitor, uint8_t leader, uint32_t term)
     }
 }
 
-/* Does the node's last report tell its present state?  A poll that meets a library which is
- * shutting down may get an empty status. */
+/* Returns true if the node's last report reflects its current state.  Polling a library that is
+ * shutting down may return an empty status. */
 static bool is_responsive(const struct state *state, uint8_t node) {
     return !state->subject->is_polled ||
            (set_has(set_minus(state_running(state), state->partly_down), node) &&
@@ -142,7 +140,7 @@ static bool is_responsive(const struct state *state, uint8_t node) {
             !role_is_unresponsive(state->node[node].role_name));
 }
 
-/* Holds a polled node to its last report from now on. */
+/* Treats a polled node's last report as confirmed. */
 static void confirm_report(struct monitor *monitor, uint8_t node_id) {
     struct program_checker_node *node = &monitor->programs.node[node_id];
     if (has_durable_terms(monitor) && is_responsive(&monitor->state, node_id)) {
@@ -165,7 +163,7 @@ void program_checker_on_data_loss(struct monitor *monitor, uint8_t node_id) {
     if (!state_is_majority(&monitor->state, self->lost_data))
         return;
 
-    /* A majority may now elect anew in any term.  Only a leader that goes on keeps its own. */
+    /* A majority may now hold an election in any term.  Only a current leader keeps its terms. */
     for (uint8_t i = 0; i < monitor->state.elect.nodes; i++) {
         if (i != node_id && monitor->state.node[i].role == ROLE_LEADER)
             continue;
@@ -175,8 +173,8 @@ void program_checker_on_data_loss(struct monitor *monitor, uint8_t node_id) {
     }
 }
 
-/* Is this word for a role probably meant as "leader", like "Leader", "leading" or "master"?
- * Only "leader" counts as leading, so the user gets a hint about such a word. */
+/* Returns true for a role such as "Leader", "leading" or "master".  Only "leader" counts as
+ * leading, so these produce a hint. */
 static bool looks_like_leader_role(const char *role) {
     static const char *const prefixes[] = { "lead", "master", "primary", "coordinator", "active" };
     for (size_t i = 0; i < COUNT_OF(prefixes); i++) {
@@ -187,7 +185,6 @@ static bool looks_like_leader_role(const char *role) {
     return false;
 }
 
-/* Reports S3 (vote and term) for a node whose term has fallen to that of the event. */
 static void report_term_regression(struct monitor *monitor, const struct event *event) {
     const struct program_checker_node *node = &monitor->programs.node[event->node];
     struct text text = violations_add(
@@ -207,7 +204,7 @@ static void report_term_regression(struct monitor *monitor, const struct event *
         text_add(&text, " and had stored nothing");
 }
 
-/* Judges the term in a report of a role. */
+/* Checks the term in a role report. */
 static void check_term(struct monitor *monitor, const struct event *event) {
     struct program_checker_node *node = &monitor->programs.node[event->node];
     const bool is_polled = monitor->state.subject->is_polled;
@@ -226,22 +223,20 @@ static void check_term(struct monitor *monitor, const struct event *event) {
     node->restarted = false;
 }
 
-/* Judges a node's word that it leads, unless that awaits confirm_report(). */
+/* For polled nodes, confirm_report() does this check later. */
 static void check_leader_report(struct monitor *monitor, const struct event *event) {
     if (!monitor->state.subject->is_polled)
         check_leader(monitor, event->node, event->term);
 }
 
-/* Judges a report of a role and a term. */
 static void check_role(struct monitor *monitor, const struct event *event) {
     struct program_checker_node *node = &monitor->programs.node[event->node];
     if (event->term != TERM_NONE && has_durable_terms(monitor) &&
         is_responsive(&monitor->state, event->node))
         check_term(monitor, event);
 
-    /* `misnamed_role` is kept for the monitor's hint on why nobody leads.  A node that has `led`
-     * and calls itself leader again may only be telling of a higher term, so it is not yet taken to
-     * lead that term. */
+    /* A node that has led and reports the leader role again may only be announcing a higher term,
+     * so it does not yet count as leading that term. */
     if (event->role != ROLE_LEADER) {
         if (looks_like_leader_role(event->role_name))
             memcpy(monitor->programs.misnamed_role, event->role_name, sizeof event->role_name);
@@ -252,7 +247,7 @@ static void check_role(struct monitor *monitor, const struct event *event) {
     }
 }
 
-/* Notes which disks a `disk` command keeps from storing a term. */
+/* Records which nodes a `disk` command prevents from storing a term. */
 static void track_disks(struct program_checker *self, const struct command *command) {
     for (uint8_t i = 0; i < NODES_MAX; i++) {
         if (!set_has(command->nodes, i))
@@ -263,17 +258,16 @@ static void track_disks(struct program_checker *self, const struct command *comm
     }
 }
 
-/* ---- S2 (single leader): two leaders at once ---- */
+/* ---- single leader ---- */
 
-/* Updates since when each node has led without a break (leading_since_us; TIME_NEVER if it does not
- * lead).  A paused node does not act as a leader.  When a node begins or ceases to lead, its
- * reported overlaps are forgotten, so that a new one is reported again. */
+/* Updates since when each node has led continuously; a paused node does not count.  Clears a node's
+ * reported overlaps when it starts or stops leading, so that a new overlap is reported. */
 static void track_leaders(struct program_checker *self, const struct state *state) {
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
         struct program_checker_node *node = &self->node[i];
         const bool leads = state_is_leader(state, i, state->now_us) && !state->node[i].paused;
-        /* node->lease_us is still that of the last call.  If it has run out since, there was a
-         * break, even if a new lease runs now. */
+        /* node->lease_us is from the previous call.  If it has expired since, leadership was
+         * interrupted, even if there is a new lease. */
         const bool led = node->leading_since_us != TIME_NEVER && state->now_us <= node->lease_us;
         node->lease_us = state->node[i].lease_until_us;
         if (leads && led)
@@ -287,14 +281,14 @@ static void track_leaders(struct program_checker *self, const struct state *stat
     }
 }
 
-/* Remembers that nodes a and b were reported for leading at once, so that it is not repeated. */
+/* Marks the overlap of a and b as reported. */
 static void mark_overlap(struct program_checker *self, uint8_t a, uint8_t b) {
     self->node[a].reported_overlaps = set_with(self->node[a].reported_overlaps, b);
     self->node[b].reported_overlaps = set_with(self->node[b].reported_overlaps, a);
 }
 
-/* Reports S2 (single leader) for each other lease that runs while `holder` has one.  Only
- * leases with a reported end count here; check_overlaps() judges leaders without one. */
+/* Reports each other lease that overlaps that of `holder`.  check_overlaps() handles leaders that
+ * report no lease expiry. */
 static void check_lease(struct monitor *monitor, uint8_t holder) {
     const struct state *state = &monitor->state;
     if (state->node[holder].lease_until_us == TIME_NEVER)
@@ -327,8 +321,8 @@ static uint8_t older_leader(const struct state *state, uint8_t a, uint8_t b) {
     return one < other ? a : b;
 }
 
-/* Does the limit on overlaps apply if both nodes lead?  Durable terms fence the older leader,
- * unless it relies on a lease.  Primaries are rivals only while they are apart. */
+/* Returns true if the overlap limit applies to these two leaders.  Durable terms fence the older
+ * leader unless it relies on a lease.  Multiple primaries compete only while partitioned. */
 static bool are_competing(const struct monitor *monitor, uint8_t a, uint8_t b) {
     const struct program_checker *self = &monitor->programs;
     if (monitor->state.has_many_leaders)
@@ -339,7 +333,7 @@ static bool are_competing(const struct monitor *monitor, uint8_t a, uint8_t b) {
     return has_lease || self->node[a].term == TERM_NONE || self->node[b].term == TERM_NONE;
 }
 
-/* Returns until when some two rivals will lead if nothing happens, or TIME_PAST. */
+/* Returns when the current overlap ends if nothing else happens, or TIME_PAST. */
 static int64_t overlap_until_us(const struct monitor *monitor) {
     const struct program_checker_node *node = monitor->programs.node;
     int64_t until_us = TIME_PAST;
@@ -353,7 +347,7 @@ static int64_t overlap_until_us(const struct monitor *monitor) {
     return until_us;
 }
 
-/* Adds up the overlaps until an event that has been judged. */
+/* Accumulates the overlap time up to this event. */
 static void track_overlap(struct monitor *monitor, const struct event *event) {
     struct overlap_tracker *self = &monitor->programs.overlap;
     const int64_t now_us = event->t_us, until_us = overlap_until_us(monitor);
@@ -373,7 +367,8 @@ static void track_overlap(struct monitor *monitor, const struct event *event) {
     self->until_us = time_max(until_us, lasted_us);
 }
 
-/* Returns when the overlap of two leaders began to count.  Primaries are parted by a fault. */
+/* Returns when the overlap of two leaders began to count.  For multiple primaries, that is no
+ * earlier than the last fault. */
 static int64_t overlap_since_us(const struct monitor *monitor, uint8_t a, uint8_t b) {
     const struct program_checker *self = &monitor->programs;
     const int64_t from_us =
@@ -381,8 +376,8 @@ static int64_t overlap_since_us(const struct monitor *monitor, uint8_t a, uint8_
     return monitor->state.has_many_leaders ? time_max(from_us, self->last_fault_us) : from_us;
 }
 
-/* Returns when two nodes that both lead break S2 (single leader), or TIME_NEVER.  Once a sum has
- * been reported, only an overlap that is too long by itself is news. */
+/* Returns when two leaders violate the single leader property, or TIME_NEVER.  Once a total has
+ * been reported, only an overlap that is too long by itself is reported. */
 static int64_t split_deadline_us(const struct monitor *monitor, uint8_t a, uint8_t b) {
     const struct overlap_tracker *overlap = &monitor->programs.overlap;
     const int64_t from_us = overlap_since_us(monitor, a, b);
@@ -395,7 +390,8 @@ static int64_t split_deadline_us(const struct monitor *monitor, uint8_t a, uint8
     return time_max(from_us, time_plus(counted_from_us, monitor->programs.overlap_us));
 }
 
-/* Likewise for L1 (recovery), which a leader of an older term breaks by lingering. */
+/* Returns when the leader of the older term violates recovery by not stepping down, or
+ * TIME_NEVER. */
 static int64_t stale_leader_deadline_us(const struct monitor *monitor, uint8_t a, uint8_t b,
                                         int64_t from_us) {
     const struct programs *limits = &monitor->header.programs;
@@ -405,25 +401,24 @@ static int64_t stale_leader_deadline_us(const struct monitor *monitor, uint8_t a
     if (!limits->is_recover_assumed)
         return time_plus(from_us, limits->recover_us);
 
-    /* Nobody has demanded that it steps down before it can hear of its successor. */
+    /* Without an explicit limit, it need not step down before it can reach its successor. */
     if (!set_has(cuts_mutual(&state->cuts, a), b) || !is_quiescent(state))
         return TIME_NEVER;
     return time_plus(time_max(from_us, monitor->programs.last_fault_us), limits->recover_us);
 }
 
-/* By when one of two leaders must step down, and what they break otherwise. */
+/* The deadline for one of two leaders to step down, and the property violated otherwise. */
 struct overlap_limit {
     int64_t deadline_us;
     enum property property;
 };
 
-/* The deadline is TIME_NEVER if they do not both lead, a lease ends first, or the overlap has been
- * reported. */
+/* The deadline is TIME_NEVER if the nodes are not both leaders, a lease expires first, or the
+ * overlap was already reported. */
 static struct overlap_limit limit_of_overlap(const struct monitor *monitor, uint8_t one,
                                              uint8_t other) {
     const struct program_checker_node *a = &monitor->programs.node[one];
     const struct program_checker_node *b = &monitor->programs.node[other];
-    /* The overlap began when the later of the two began to lead. */
     const int64_t from_us = time_max(a->leading_since_us, b->leading_since_us);
     if (from_us == TIME_NEVER || set_has(a->reported_overlaps, other))
         return (struct overlap_limit){ .deadline_us = TIME_NEVER };
@@ -481,28 +476,26 @@ static void check_overlaps(struct monitor *monitor) {
     }
 }
 
-/* ---- S6 (known leader): a node that is followed leads ----
+/* ---- known leader ----
  *
- * "I follow B in term 3" can be true before B says so: B tells the others first, or a third node
- * has chosen it.  So the claim stays open until the messages then on their way to B have arrived
- * and B has been awake for a grace period.  If one of them was lost, or came when B was in a later
- * term, the claim cannot be judged.
+ * "I follow B in term 3" can be true before B reports it: B may notify the others first, or a third
+ * node may have chosen B.  The claim therefore stays open until the messages in flight to B have
+ * arrived and B has run for a grace period.  If one of them was lost, or arrived when B was in a
+ * later term, the claim cannot be checked.
  *
- * A node that was chosen may also rightly never lead: its lease came too late, or its first
- * heartbeat got no answer.  So a claim is false only if B cannot have been chosen: another node has
- * led that term, or B has never sent a message.  The model checker applies the same rule to its
- * model of programs.
+ * An elected node may also legitimately never lead: its lease came too late, or its first heartbeat
+ * got no reply.  A claim is thus false only if B cannot have been elected: another node has led
+ * that term, or B has never sent a message.  The model checker applies the same rule to programs.
  */
 
-/* Returns the end of the grace period from from_us on, in which a leader may not yet have
- * reported that it leads. */
+/* Returns the end of the grace period in which a leader need not yet have reported its role. */
 static int64_t grace_end_us(const struct program_checker *self, int64_t from_us) {
     return time_plus(from_us, time_max(self->overlap_us, GRACE_MIN_US));
 }
 
-/* Has the node led this term (with TERM_NONE: ever), or can that not be ruled out?  It cannot if
- * the node died before it could report, if the term is too old to be remembered, or if the node
- * has led without reporting terms. */
+/* Returns true unless the node certainly has not led `term` (any term, for TERM_NONE).  There is no
+ * certainty if it crashed before it could report, the term is too old to be recorded, or it led
+ * without reporting terms. */
 static bool may_have_led(const struct monitor *monitor, uint8_t leader, uint32_t term) {
     const struct program_checker_node *node = &monitor->programs.node[leader];
     if (term == TERM_NONE)
@@ -512,7 +505,7 @@ static bool may_have_led(const struct monitor *monitor, uint8_t leader, uint32_t
            (node->ever_led && node->term == TERM_NONE);
 }
 
-/* Has the node never sent a message?  Then it cannot have asked anybody to let it lead. */
+/* Such a node cannot have requested votes. */
 static bool has_never_sent(const struct program_checker *self, uint8_t node) {
     return self->node[node].sent_us == TIME_PAST;
 }
@@ -546,9 +539,9 @@ static void report_claim(struct monitor *monitor, const struct follow_claim *cla
         text_addf(&text, "%s never had the role `leader`", node_name(claim->leader));
 }
 
-/* Without terms, a claim is refuted if the follower keeps to it although another node leads and has
- * reached it, undisturbed, for the time of grace.  Reports that, and returns whether it may still
- * come to that. */
+/* Without terms, a claim is refuted if the follower maintains it although another leader has been
+ * able to reach it, undisturbed, for the grace period.  Reports that case.  Returns true if the
+ * claim must stay open. */
 static bool check_termless_claim(struct monitor *monitor, const struct follow_claim *claim) {
     const struct state *state = &monitor->state;
     const struct state_node *follower = &state->node[claim->follower];
@@ -571,9 +564,9 @@ static bool check_termless_claim(struct monitor *monitor, const struct follow_cl
     return false;
 }
 
-/* Goes through the open claims.  One whose leader may have led is dropped.  One that is not yet
- * due stays open, and so does one that only a later leader of its term could refute.  The rest
- * break S6 (known leader), unless the leader may have missed the news. */
+/* Resolves the open claims.  Drops a claim whose leader may have led.  Keeps one that is not yet
+ * due, or that a later leader of its term could refute.  The rest are violations, unless a message
+ * to the leader may have been lost. */
 static void check_claims(struct monitor *monitor) {
     struct program_checker *self = &monitor->programs;
     int open_count = 0;
@@ -597,7 +590,7 @@ static void check_claims(struct monitor *monitor) {
     self->claim_count = open_count;
 }
 
-/* Makes space in a full table, if its oldest claim only waits for a leader of its term. */
+/* Frees a slot in a full table if the oldest claim is past its deadline. */
 static void forget_oldest_claim(struct program_checker *self, int64_t now_us) {
     if (self->claim_count < CLAIMS_MAX || self->claim[0].due_us >= now_us)
         return;
@@ -633,14 +626,14 @@ static void add_claim(struct monitor *monitor, const struct event *event) {
     };
 }
 
-/* Takes note that a message was delivered or dropped.  If it was sent before a claim about its
- * receiver, it may be the news that makes the receiver lead: the claim's grace period starts
- * anew, and if the news was lost or came too late, the claim is marked as `may_be_lost`. */
+/* Handles a delivered or dropped message.  If it was sent before a claim about its receiver, it may
+ * be the message that makes the receiver lead.  The claim's grace period restarts, and the claim
+ * cannot be checked if the message was lost or outdated. */
 static void on_arrival(struct monitor *monitor, const struct event *event) {
     struct program_checker *self = &monitor->programs;
     struct program_checker_node *node = &self->node[event->to];
 
-    /* The model checker has already decided for itself what a full link means. */
+    /* The model checker handles full links itself. */
     const bool is_exempt =
         monitor->header.engine == ENGINE_CHECK && event->drop_reason == DROP_FULL;
     const bool lost = event->kind == EVENT_DROP && !is_exempt;
@@ -652,11 +645,11 @@ static void on_arrival(struct monitor *monitor, const struct event *event) {
     for (int i = 0; i < self->claim_count; i++) {
         struct follow_claim *claim = &self->claim[i];
 
-        /* Message ids rise in the order of sending. */
+        /* Message IDs increase in send order. */
         if (claim->leader != event->to || event->id > claim->last_id)
             continue;
-        /* A receiver that is past the claim's term may ignore the news.  A claim without a term
-         * never is outdated, since TERM_NONE is the largest number. */
+        /* A receiver past the claim's term may ignore the message.  A claim without a term is never
+         * outdated, because TERM_NONE is the largest value. */
         if (lost || (node->term != TERM_NONE && node->term > claim->term))
             claim->may_be_lost = true;
         if (claim->inbound > 0)
@@ -666,8 +659,8 @@ static void on_arrival(struct monitor *monitor, const struct event *event) {
     }
 }
 
-/* Updates the claims about a node that resumes, finishes a `store`, or stops.  If it stops in the
- * middle of an answer, records that it may have led without being able to say so. */
+/* Updates the claims about a node that resumes, finishes a `store` or stops.  A node that stops
+ * during a response may have led without reporting it. */
 static void on_resume_or_stop(struct program_checker *self, const struct event *event) {
     struct program_checker_node *node = &self->node[event->node];
     const bool stops = event->kind == EVENT_STOP;
@@ -688,7 +681,7 @@ static void on_resume_or_stop(struct program_checker *self, const struct event *
         return;
     }
 
-    /* An answer lasts until its value is stored. */
+    /* A response lasts until its value is stored. */
     if (node->hung_after_send)
         node->sent_us = event->t_us;
     node->is_hung = false;
@@ -702,7 +695,7 @@ static void on_resume_or_stop(struct program_checker *self, const struct event *
     if (event->t_us > time_plus(node->sent_us, RESPONSE_US))
         return;
 
-    /* It may have become the leader in the very answer in which it died. */
+    /* It may have become the leader in the response during which it crashed. */
     node->maybe_ever_led = true;
     if (node->sent_term != TERM_NONE)
         term_set_add(&node->maybe_led, node->sent_term);
@@ -710,11 +703,11 @@ static void on_resume_or_stop(struct program_checker *self, const struct event *
         node->maybe_led_any = true;
 }
 
-/* ---- L1 (recovery): a leader within `recover` ---- */
+/* ---- recovery: a leader within `recover` ---- */
 
-/* Does this leader serve a majority?  It serves the nodes that it reaches directly, and those
- * that follow it in their current term and reach it through others (a database may have told
- * them).  If no node reports its leader, any leader counts. */
+/* Returns true if `leader` serves a majority.  It serves the nodes that it reaches directly, and
+ * those that follow it in their current term and reach it indirectly (such as through a database).
+ * If no node reports its leader, any leader counts. */
 static bool serves_majority(const struct monitor *monitor, uint8_t leader) {
     const struct state *state = &monitor->state;
     const struct node_set group = state_component(state, leader);
@@ -730,17 +723,17 @@ static bool serves_majority(const struct monitor *monitor, uint8_t leader) {
     return !monitor->programs.reports_leader || state_is_majority(state, served);
 }
 
-/* Returns since when no leader serves a majority, or TIME_NEVER if one does.  leaderless_from_us is
- * updated only by events; `now` also knows of a lease that has run out since the last one. */
+/* Returns since when no leader serves a majority, or TIME_NEVER.  `now` also reflects a lease that
+ * has expired since the last event. */
 static int64_t leaderless_since_us(const struct program_checker *self,
                                    const struct availability *now) {
     return set_is_empty(now->leaders) ? time_min(now->since_us, self->leaderless_from_us)
                                       : self->leaderless_from_us;
 }
 
-/* Returns by when a leader must serve a majority: `recover` after the last fault or the loss of
- * the leader, whichever is later.  Returns TIME_NEVER if L1 (recovery) is not judged now, is
- * met, or has been reported for this leaderless time. */
+/* Returns the deadline for a leader to serve a majority: `recover` after the last fault or the loss
+ * of the leader, whichever is later.  Returns TIME_NEVER if recovery is not being checked, is
+ * complete, or was already reported for this period. */
 static int64_t recovery_deadline_us(const struct monitor *monitor, const struct availability *now) {
     const int64_t since_us = leaderless_since_us(&monitor->programs, now);
     if (monitor->header.programs.recover_us == 0 || since_us == TIME_NEVER)
@@ -753,7 +746,7 @@ static int64_t recovery_deadline_us(const struct monitor *monitor, const struct 
     return time_max(quiescent_us, since_us) + monitor->header.programs.recover_us;
 }
 
-/* Notes what kind of partition has kept a majority from having a leader, if it is no clean one. */
+/* Records whether recovery failed under a one-way or partial partition. */
 static void record_partition_kind(struct program_checker *self, const struct cuts *cuts) {
     self->stuck_partition = cuts_are_clean(cuts) ? STUCK_NONE : STUCK_PARTIAL;
     for (uint8_t from = 0; from < cuts->nodes; from++) {
@@ -764,7 +757,7 @@ static void record_partition_kind(struct program_checker *self, const struct cut
     }
 }
 
-/* Do the messages of a leader that is awake reach one of these nodes? */
+/* Returns true if a running leader reaches any of `nodes`. */
 static bool leader_reaches_any(const struct state *state, struct node_set nodes) {
     const struct node_set leaders = state_running_leaders(state, state->now_us);
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
@@ -775,11 +768,11 @@ static bool leader_reaches_any(const struct state *state, struct node_set nodes)
     return false;
 }
 
-/* Call when L1 (recovery) or an expectation has failed.  If it may have failed only because some
- * nodes have no vote and nobody has said so, this keeps those nodes in `suspected_non_voters`. */
+/* Called when recovery or an expectation fails.  Records the nodes that may be undeclared
+ * non-voters, if that would explain the failure. */
 static void record_suspected_non_voters(struct monitor *monitor, int64_t failed_us) {
-    /* The sign of bystanders is a group that is a majority only by nodes which have never run for
-     * leader, although they have had no leader to hear for longer than a failover takes. */
+    /* The symptom is a group that is a majority only with nodes that never became candidates,
+     * although they were without a leader for longer than a failover takes. */
     struct program_checker *self = &monitor->programs;
     const struct state *state = &monitor->state;
     if (voters_are_specified(&state->voters) || !self->reports_candidate)
@@ -791,7 +784,7 @@ static void record_suspected_non_voters(struct monitor *monitor, int64_t failed_
         failed_us < time_plus(since_us, state->elect.timers.vote_timeout_us))
         return;
 
-    /* If no node is missing, no voter is, whoever they are. */
+    /* If all nodes are connected, so are all voters. */
     const struct node_set group = state_connected(state);
     if (set_equal(group, set_all(state->elect.nodes)))
         return;
@@ -802,17 +795,16 @@ static void record_suspected_non_voters(struct monitor *monitor, int64_t failed_
         self->suspected_non_voters = never_candidates;
 }
 
-/* Reports L1 (recovery) if its deadline has passed by now_us. */
 static void check_recovery(struct monitor *monitor, int64_t now_us) {
     const int64_t recover_us = monitor->header.programs.recover_us;
     if (recover_us == 0)
         return;
 
-    /* The leaders that can act at now_us, without those whose lease has run out by then. */
+    /* Excludes leaders whose lease has expired by now_us. */
     const struct availability now = state_availability(&monitor->state, now_us);
     const int64_t deadline_us = recovery_deadline_us(monitor, &now);
     if (!violations_is_overdue(&monitor->found, deadline_us)) {
-        /* The time also begins to run without an event, when a lease expires. */
+        /* The timer can also start without an event, when a lease expires. */
         (void)violations_is_overdue(&monitor->found, time_plus(now.until_us, recover_us));
         return;
     }
@@ -839,8 +831,8 @@ static void check_recovery(struct monitor *monitor, int64_t now_us) {
     text_addf(&text, " %s after %s", short_time(recover_us).data, since);
 }
 
-/* Notes who has run for leader, and whether an election is possible.  A change of the voters that
- * makes it possible is like the end of a fault: the time for recovery begins there. */
+/* Tracks candidates and whether an election is possible.  A voter change that makes it possible
+ * restarts the recovery timer, like the end of a fault. */
 static void track_voters(struct program_checker *self, const struct state *state,
                          const struct event *event) {
     if (event->kind == EVENT_ROLE && event->role != ROLE_FOLLOWER) {
@@ -858,7 +850,8 @@ static void track_voters(struct program_checker *self, const struct state *state
     self->could_elect = can_elect;
 }
 
-/* Notes whether a node begins to lead although it has not heard from a majority in its life. */
+/* Detects a node that leads without having received messages from a majority in this
+ * incarnation. */
 static void track_quorum(struct program_checker *self, const struct state *state,
                          const struct event *event) {
     if (event->kind == EVENT_START)
@@ -872,7 +865,7 @@ static void track_quorum(struct program_checker *self, const struct state *state
     }
 }
 
-/* ---- called by the monitor ---- */
+/* ---- monitor hooks ---- */
 
 void program_checker_time(struct monitor *monitor, int64_t now_us) {
     if (!state_is_ready(&monitor->state))
@@ -889,7 +882,6 @@ void program_checker_time(struct monitor *monitor, int64_t now_us) {
     check_claims(monitor);
 }
 
-/* Judges an event by all the properties above. */
 static void check_event(struct monitor *monitor, const struct event *event) {
     struct program_checker *self = &monitor->programs;
     const struct state *state = &monitor->state;
@@ -925,7 +917,7 @@ static void check_event(struct monitor *monitor, const struct event *event) {
             track_disks(self, &event->command);
         break;
     case EVENT_HANG:
-        /* If it has just sent a message, the disk hangs in the middle of that same answer. */
+        /* If it has just sent a message, the disk hangs during that same response. */
         self->node[node_id].is_hung = true;
         self->node[node_id].hung_after_send |=
             event->t_us <= time_plus(self->node[node_id].sent_us, RESPONSE_US);
@@ -966,8 +958,8 @@ static void check_event(struct monitor *monitor, const struct event *event) {
     case EVENT_FOLLOW:
         self->has_reports = true;
         self->reports_leader = true;
-        /* A polled member reports too late to be judged.  Nor is there a claim if a node names
-         * itself, or no node of the cluster. */
+        /* Polled nodes report too late to be checked.  Also ignore a node that names itself or an
+         * unknown node. */
         if (!state->subject->is_polled && event->leader != node_id &&
             event->leader < state->elect.nodes)
             add_claim(monitor, event);
@@ -979,7 +971,7 @@ static void check_event(struct monitor *monitor, const struct event *event) {
         break;
     }
 
-    check_claims(monitor); /* this event may have settled one */
+    check_claims(monitor); /* this event may have resolved a claim */
 }
 
 void program_checker_event(struct monitor *monitor, const struct event *event) {
@@ -1016,12 +1008,12 @@ struct timed_failure program_checker_span(const struct monitor *monitor,
 int64_t program_checker_pending_until_us(const struct monitor *monitor, int64_t planned_end_us) {
     const struct program_checker *self = &monitor->programs;
     const struct availability now = state_availability(&monitor->state, monitor->state.now_us);
-    /* L1 (recovery), unless its time began after planned_end_us. */
+    /* Recovery, unless its timer started after planned_end_us. */
     int64_t pending_until_us = recovery_deadline_us(monitor, &now);
     if (pending_until_us > time_plus(planned_end_us, monitor->header.programs.recover_us))
         pending_until_us = TIME_PAST;
 
-    /* S6 (known leader): the open claims.  A paused leader would keep the run waiting forever. */
+    /* Open claims.  A paused leader would keep the run waiting forever. */
     for (int i = 0; i < self->claim_count; i++) {
         const struct follow_claim *claim = &self->claim[i];
         if (claim->claimed_us > planned_end_us || monitor->state.node[claim->leader].paused)
@@ -1030,7 +1022,7 @@ int64_t program_checker_pending_until_us(const struct monitor *monitor, int64_t 
             pending_until_us, claim->inbound > 0 ? claim->claimed_us + WAIT_MAX_US : claim->due_us);
     }
 
-    /* S1 (election safety): a second leader of a term awaits its confirmation. */
+    /* A second leader of a term that awaits confirmation. */
     for (uint8_t i = 0; i < monitor->state.elect.nodes; i++) {
         const struct program_checker_node *node = &self->node[i];
         if (node->leading_since_us == TIME_NEVER || node->confirm_us - CONFIRM_US > planned_end_us)
@@ -1041,7 +1033,7 @@ int64_t program_checker_pending_until_us(const struct monitor *monitor, int64_t 
             pending_until_us = time_max(pending_until_us, node->confirm_us);
     }
 
-    /* Pairs of nodes that both lead. */
+    /* Overlapping leaders. */
     for (uint8_t a = 0; a < monitor->state.elect.nodes; a++) {
         for (uint8_t b = 0; b < a; b++) {
             const int64_t end_us = limit_of_overlap(monitor, a, b).deadline_us;
@@ -1069,7 +1061,7 @@ struct unchecked program_checker_unchecked(const struct monitor *monitor, int64_
                     has_durable_terms(monitor) ? UNCHECKED_NO_TERMS : UNCHECKED_NO_DURABLE_TERMS;
         }
 
-        /* With terms, two leaders at once are legal, so only leases could break S2. */
+        /* With terms, two leaders may coexist, so only leases can violate single leader. */
         if (self->reports_term && !self->reports_lease)
             out.reason[PROPERTY_SINGLE_LEADER] = UNCHECKED_NO_LEASES;
         if (!self->reports_leader && applies(monitor, PROPERTY_KNOWN_LEADER))

@@ -1,17 +1,15 @@
-/* Judges the safety of the built-in election, from its events alone.
+/* Checks the safety of the built-in election, using only its events.  The properties are:
  *
- * The properties are:
+ *  election safety      at most one leader per term
+ *  single leader        leases never overlap
+ *  vote and term        one vote per term; terms never decrease; granted terms increase
+ *  quorum certificate   a lease is backed by a quorum of votes from its term
+ *  lease within votes   a quorum's votes last at least as long as the lease
+ *  known leader         a node follows only a leader that has sent a heartbeat
+ *  fencing              a write carries its lease's term; accepted terms never decrease
  *
- *   S1 (election safety)      at most one node leads a term
- *   S2 (single leader)        no two leases run at once
- *   S3 (vote and term)        one vote in a term; terms never fall; granted terms rise
- *   S4 (certificate)          a lease rests on the votes of a quorum, given in its term
- *   S5 (lease within votes)   while a lease runs, a quorum's votes for its holder run
- *   S6 (known leader)         a node follows only a leader that has sent a heartbeat
- *   S8 (fencing)              a write shows its lease's term; accepted terms never fall
- *
- * The functions add violations to `out`, whose t_us is the time of the current event.  With
- * QUORUM_NONE a leader needs no votes, so the checks that rest on a quorum are left out.
+ * The functions add violations to `out`, whose t_us is the time of the current event.  Under
+ * QUORUM_NONE, the checks that depend on a quorum are skipped.
  */
 #include "core/checker/safety_checker.h"
 
@@ -61,9 +59,8 @@ struct node_set safety_checker_record_leader(struct safety_checker *self, uint8_
     return competitors;
 }
 
-/* Judges S3 (vote and term) for a start, vote or change of role: the node's term must not fall,
- * and it must not vote for two nodes in one term.  The node is now in the event's term, where it
- * has voted for `voted` (NODE_NONE: for nobody, as far as it remembers). */
+/* Checks a start, vote or role change: the term must not decrease, and the node must not vote for
+ * two nodes in one term.  `voted` is its vote in the event's term, or NODE_NONE. */
 static void check_vote(struct safety_checker *self, const struct event *event, uint8_t voted,
                        struct violations *out) {
     struct safety_checker_node *node = &self->node[event->node];
@@ -76,12 +73,11 @@ static void check_vote(struct safety_checker *self, const struct event *event, u
     if (event->kind == EVENT_ROLE && event->role == ROLE_FOLLOWER)
         return; /* not a vote */
 
-    /* Nothing new: it repeats its vote, or has restarted in this term without one.  The vote on
-     * record stays, so that a second one is found. */
+    /* A repeated vote, or a restart without one.  Keep the recorded vote to detect a second one. */
     if (term == node->term && (voted == node->vote || voted == NODE_NONE))
         return;
 
-    /* Look for an earlier vote in this term, also one that the node has forgotten in a restart. */
+    /* Look for an earlier vote in this term, including one that the node lost in a restart. */
     uint8_t earlier = term == node->term ? node->vote : NODE_NONE;
     for (uint8_t i = 0; i < self->nodes && earlier == NODE_NONE; i++) {
         if (i != voted && term_set_has(&node->vote_terms[i], term))
@@ -98,9 +94,8 @@ static void check_vote(struct safety_checker *self, const struct event *event, u
     node->vote = voted;
 }
 
-/* Judges the term of a lease.  By S3 (vote and term) a new lease must have a higher term than
- * any that another node was granted; a renewal need not.  By S1 (election safety) no other node
- * may have led the term. */
+/* Checks the term of a lease.  A new lease needs a higher term than any granted to another node; a
+ * renewal does not.  No other node may have led the term. */
 static void check_grant(struct safety_checker *self, const struct event *event,
                         struct violations *out) {
     const struct safety_checker_node *node = &self->node[event->node];
@@ -117,7 +112,6 @@ static void check_grant(struct safety_checker *self, const struct event *event,
 
     const struct node_set competitors =
         safety_checker_record_leader(self, event->node, event->term);
-    /* Bit i of a set is node i, so the loop ends after the last rival. */
     for (uint8_t i = 0; competitors.bits >> i != 0; i++) {
         if (!set_has(competitors, i))
             continue;
@@ -126,8 +120,7 @@ static void check_grant(struct safety_checker *self, const struct event *event,
     }
 }
 
-/* Judges S4 (certificate) for a lease: each vote that it counts was really given in its term,
- * they were counted by the current membership, and they make a quorum. */
+/* Checks that a lease's votes were cast in its term and form a quorum of the current membership. */
 static void check_certificate(const struct safety_checker *self, const struct event *event,
                               struct violations *out) {
     const char *holder = node_name(event->node);
@@ -159,9 +152,8 @@ static void check_certificate(const struct safety_checker *self, const struct ev
                    quorum_size(self->policy, self->nodes, self->members));
 }
 
-/* Judges S5 (lease within votes): for each running lease, a quorum's votes for its holder
- * must last at least as long.  A lease is reported once.  The check waits while times are being
- * restated. */
+/* Checks that a quorum's votes last at least as long as each valid lease.  Reports each lease once.
+ * Deferred while times are being rescaled. */
 static void check_lease_within_votes(struct safety_checker *self, struct violations *out) {
     if (self->policy == QUORUM_NONE || !set_is_empty(self->rescaling))
         return;
@@ -189,7 +181,6 @@ static void check_lease_within_votes(struct safety_checker *self, struct violati
     }
 }
 
-/* Records that the node holds no lease, and forgets what has been reported about its last one. */
 static void end_lease(struct safety_checker *self, uint8_t node) {
     self->node[node].lease_us = TIME_PAST;
     self->node[node].is_uncovered_reported = false;
@@ -199,8 +190,7 @@ static void end_lease(struct safety_checker *self, uint8_t node) {
     }
 }
 
-/* Records a lease that was granted or renewed, and judges its term, its votes, other leases that
- * still run, and the votes behind it.  A lease that is only restated has no new term or
+/* Records and checks a granted or renewed lease.  A lease that is only rescaled has no new term or
  * votes. */
 static void check_lease(struct safety_checker *self, const struct event *event,
                         struct violations *out) {
@@ -212,15 +202,15 @@ static void check_lease(struct safety_checker *self, const struct event *event,
         holder->members = self->members;
     }
 
-    self->rescaling = set_without(self->rescaling, event->node); /* its vote came before */
+    self->rescaling = set_without(self->rescaling, event->node); /* its VOTE event came first */
 
-    /* If its last lease has run out, this is a new one, whose violations are reported anew. */
+    /* After an expiry this is a new lease, whose violations are reported again. */
     if (holder->lease_us <= event->t_us)
         end_lease(self, event->node);
     holder->lease_us = event->lease_until_us;
     holder->lease_term = event->term;
 
-    /* S2 (single leader): no other lease runs. */
+    /* No other lease may be valid. */
     for (uint8_t i = 0; i < self->nodes && holder->lease_us > event->t_us; i++) {
         struct safety_checker_node *other = &self->node[i];
         if (other == holder || other->lease_us <= event->t_us ||
@@ -238,9 +228,8 @@ static void check_lease(struct safety_checker *self, const struct event *event,
     check_lease_within_votes(self, out);
 }
 
-/* Judges S6 (known leader) for a heartbeat that is sent: it must keep its origin and term all the
- * way round.  Otherwise the nodes that vote for it would acknowledge something that was never
- * sent.  At its origin the term is recorded, unless the network has made this copy. */
+/* Checks that a forwarded heartbeat was really sent by its origin in that term.  At the origin,
+ * records the term, unless the message is a network duplicate. */
 static void check_heartbeat(struct safety_checker *self, const struct event *event,
                             struct violations *out) {
     struct term_set *announced = &self->node[event->origin].heartbeat_terms;
@@ -254,10 +243,9 @@ static void check_heartbeat(struct safety_checker *self, const struct event *eve
     }
 }
 
-/* Judges S6 (known leader): a node follows only a leader that has sent a heartbeat in that term. */
+/* Checks that the followed leader has sent a heartbeat in that term. */
 static void check_follow(const struct safety_checker *self, const struct event *event,
                          struct violations *out) {
-    /* A leader that is no node (NODE_NONE) has announced nothing. */
     if (event->leader < NODES_MAX &&
         term_set_has(&self->node[event->leader].heartbeat_terms, event->term))
         return;
@@ -266,8 +254,8 @@ static void check_follow(const struct safety_checker *self, const struct event *
                    node_name(event->node), node_name(event->leader), event->term);
 }
 
-/* Judges S8 (fencing) for a write that a leader sends: it needs a running lease, and its fencing
- * token is the term of that lease, whatever term the node is in by now. */
+/* Checks that a leader writes only with a valid lease, and uses that lease's term as its fencing
+ * token, regardless of its current term. */
 static void check_leader_write(struct safety_checker_node *node, const struct event *event,
                                struct violations *out) {
     term_set_add(&node->write_terms, event->term);
@@ -281,8 +269,8 @@ static void check_leader_write(struct safety_checker_node *node, const struct ev
     }
 }
 
-/* Judges S8 (fencing) for the resource's answer to a write.  The write must show a fencing token
- * that its node has used.  Accepted tokens never fall, and no two nodes share one. */
+/* Checks the resource's response to a write.  The token must be one that the node has used.
+ * Accepted tokens never decrease, and no two nodes share one. */
 static void check_write(struct safety_checker *self, const struct event *event,
                         struct violations *out) {
     if (!term_set_may_have(&self->node[event->node].write_terms, event->term)) {
@@ -314,8 +302,8 @@ void safety_checker_event(struct safety_checker *self, const struct event *event
     const uint8_t node_id = event->node;
     out->t_us = event->t_us;
 
-    /* A new clock rate moves votes and leases in cluster time.  Their VOTE and LEASE events
-     * come one by one, so S5 (lease within votes) waits for the first other event. */
+    /* A new clock rate shifts votes and leases in cluster time.  Their events arrive one by one, so
+     * defer the lease within votes check until the first other event. */
     if (!set_is_empty(self->rescaling) &&
         !((event->kind == EVENT_VOTE || event->kind == EVENT_LEASE) &&
           set_has(self->rescaling, node_id))) {
@@ -326,7 +314,7 @@ void safety_checker_event(struct safety_checker *self, const struct event *event
     switch (event->kind) {
     case EVENT_START:
     case EVENT_VOTE: {
-        /* A node that starts recalls its last vote, and may be bound by it again. */
+        /* A starting node restores its last vote, which may bind it again. */
         const uint8_t candidate = event->kind == EVENT_START ? event->voted_for : event->leader;
         check_vote(self, event, candidate, out);
         if (event->kind == EVENT_START)
@@ -345,7 +333,7 @@ void safety_checker_event(struct safety_checker *self, const struct event *event
         check_lease_within_votes(self, out);
         break;
     case EVENT_ROLE:
-        /* A node that stands or leads votes for itself. */
+        /* A candidate or leader votes for itself. */
         check_vote(self, event, node_id, out);
         if (event->role == ROLE_FOLLOWER)
             end_lease(self, node_id);

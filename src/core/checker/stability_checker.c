@@ -1,30 +1,31 @@
-/* Judges L3 (stability) by what nodes report: a leader that reaches a majority stays.
+/* Checks stability from what nodes report: a leader that reaches a majority stays leader.
  *
- * Their timers are not known, and a fault can cost a correct leader its place long after it has
- * ended.  So a leader is held to this only while it has backers: a majority, itself included, in
- * which no fault is at work any more.
+ * The nodes' timers are unknown, and a fault can depose a correct leader long after it has ended.
+ * The property is therefore enforced only while the leader has supporters: a majority, including
+ * itself, that no fault affects any more.
  *
- * A follower is settled once two heartbeats have reached it since the last fault of itself, the
- * leader or their link.  The first restarts its timer, and by the second its answer has reached the
- * leader.  A heartbeat is any message of the leader that does not answer one of that follower.
- * Where there are none to be seen, time must do instead.
+ * A follower is settled once it has received two heartbeats since the last fault of itself, the
+ * leader or their link.  The first restarts its timer, and by the second its reply has reached the
+ * leader.  A heartbeat is any message from the leader that is not a reply to that follower.  If no
+ * heartbeats are visible, a fixed time is used instead.
  *
- * What a node sends while it is not settled is doubtful: it may be a vote or a pre-vote that was
- * rightly given, and its receiver may use that much later.  The settled nodes become backers when
- * no such message is on its way, and every node that has got one has settled since or is down.
+ * A message from an unsettled node is tainted: it may be a legitimate vote or pre-vote that its
+ * receiver uses much later.  The settled nodes become supporters when no tainted message is in
+ * flight, and every node that received one has since settled or is down.
  *
- * From then on only a fault ends a node's backing, not what its program does.  The other nodes are
- * too few to win a pre-vote, whatever happens to them.
+ * After that, only a fault removes a supporter; its program's behaviour does not.  The remaining
+ * nodes are too few to win a pre-vote.
  *
- * A constant delay is no fault if the timers that the run has shown leave room for it.  A change of
- * the delay is one, since it leaves a gap between two heartbeats.
+ * A constant delay is not a fault if the observed timers tolerate it.  A change of delay is a
+ * fault, because it leaves a gap between two heartbeats.
  *
- * A longer delay excuses timeouts, and nothing else.  So even a leader without backers must not
- * lose its place merely because it, or a node that follows it, receives a message while no later
- * term exists.  Typically that is a late answer from the election that it has just won.
+ * A longer delay justifies timeouts, but nothing else.  Even a leader without supporters must not
+ * be deposed merely because it or a follower receives a message while no later term exists.
+ * Typically such a message is a late reply from the election that it has just won.
  *
- * A node that only votes need not know who leads: it backs a leader that reaches it.  Where only
- * such nodes vote, a rival may decide by its own clock that the lease is over, so all clocks count.
+ * A vote-only node need not know the leader: it supports any leader that reaches it.  If only such
+ * nodes vote, a competing candidate may decide by its own clock that the lease has expired, so all
+ * clocks matter.
  */
 #include "core/checker/stability_checker.h"
 
@@ -48,8 +49,8 @@
 enum {
     SETTLING_HEARTBEATS = 2,
     SETTLING_HOPS = 200,     /* for a follower that gets no heartbeats */
-    ROUND_TRIP_HOPS = 3,     /* there and back, and one to spare */
-    TIMEOUT_WAKEUPS_MIN = 2, /* a leader wakes at least so often before its quorum can time out */
+    ROUND_TRIP_HOPS = 3,     /* a round trip plus a margin */
+    TIMEOUT_WAKEUPS_MIN = 2, /* minimum timer expiries before a leader's check-quorum can fail */
 };
 
 void stability_checker_init(struct monitor *monitor) {
@@ -80,13 +81,13 @@ static int64_t delay_to_leader_us(const struct monitor *monitor, uint8_t node_id
 
 /* ---- faults ---- */
 
-/* Makes all messages of a node that are on their way doubtful. */
+/* Marks all of a node's messages in flight as tainted. */
 static void taint_messages(struct stability_checker_node *node) {
     node->tainted = node->in_flight;
     node->last_tainted_id = node->last_id;
 }
 
-/* Lets a node begin to settle anew. */
+/* Restarts a node's settling period. */
 static void unsettle(struct monitor *monitor, uint8_t node_id) {
     struct stability_checker_node *node = &monitor->stability.node[node_id];
     node->is_settled = false;
@@ -97,14 +98,14 @@ static void unsettle(struct monitor *monitor, uint8_t node_id) {
         taint_messages(node);
 }
 
-/* Takes note of a fault that any node may feel. */
+/* Records a fault that may affect any node. */
 static void disturb_all(struct monitor *monitor) {
     monitor->stability.supporters = SET_EMPTY;
     for (uint8_t i = 0; i < monitor->state.elect.nodes; i++)
         unsettle(monitor, i);
 }
 
-/* Takes note of a fault of this node, or of its link with the leader. */
+/* Records a fault of a node or of its link to the leader. */
 static void disturb(struct monitor *monitor, uint8_t node_id) {
     struct stability_checker *self = &monitor->stability;
     if (node_id == self->leader) {
@@ -118,12 +119,12 @@ static void disturb(struct monitor *monitor, uint8_t node_id) {
     unsettle(monitor, node_id);
 }
 
-/* Is the node's clock within the allowed drift, and has it not been made to jump? */
+/* Returns true if the node's clock is within the allowed drift and has not been stepped. */
 static bool has_accurate_clock(const struct state *state, uint8_t node_id) {
     return state_drift_is_allowed(state, node_id) && state->clock_offset_us[node_id] == 0;
 }
 
-/* Does the node run, with a disk that works and a clock within the allowed drift? */
+/* Returns true if the node is running, with a working disk and an accurate clock. */
 static bool is_healthy(const struct monitor *monitor, uint8_t node_id) {
     const struct state *state = &monitor->state;
     const struct stability_checker *self = &monitor->stability;
@@ -132,7 +133,7 @@ static bool is_healthy(const struct monitor *monitor, uint8_t node_id) {
            !state->node[node_id].is_restarting && has_accurate_clock(state, node_id);
 }
 
-/* Is the node healthy, and its link with the leader at worst slow? */
+/* Returns true if the node is healthy and its link to the leader is at worst slow. */
 static bool is_connected(const struct monitor *monitor, uint8_t node_id) {
     const struct state *state = &monitor->state;
     const uint8_t leader = monitor->stability.leader;
@@ -146,7 +147,7 @@ static bool is_connected(const struct monitor *monitor, uint8_t node_id) {
            state_is_reliable(state, leader, node_id) && state_is_reliable(state, node_id, leader);
 }
 
-/* Is the node connected, with a delay that the timers leave room for? */
+/* Returns true if the node is connected, with a delay that the timers tolerate. */
 static bool is_fault_free(const struct monitor *monitor, uint8_t node_id) {
     const int64_t delay_us = delay_to_leader_us(monitor, node_id);
     const int64_t hops_us = 2 * monitor->state.elect.timers.hop_us;
@@ -168,7 +169,7 @@ static struct node_set nodes_where(const struct monitor *monitor,
     return nodes;
 }
 
-/* Disturbs each node in which a fault is at work, or was until this event. */
+/* Disturbs each node that has a fault, or had one until this event. */
 static void track_faults(struct monitor *monitor) {
     struct stability_checker *self = &monitor->stability;
     const struct node_set before = self->faulty;
@@ -199,14 +200,14 @@ static void on_command(struct monitor *monitor, const struct command *command) {
         self->bad_disks = command_is_fault(command) ? set_union(self->bad_disks, command->nodes)
                                                     : set_minus(self->bad_disks, command->nodes);
     } else if (command_info_of(command)->shape == SHAPE_PAIR) {
-        /* It strikes the link of two nodes once, and leaves nothing in the state. */
+        /* A one-shot fault on the link between two nodes, which leaves no trace in the state. */
         disturb(monitor, command->from);
         disturb(monitor, command->to);
     } else if (command->kind == COMMAND_SHUTDOWN) {
         self->unresponsive = set_union(self->unresponsive, command->nodes);
     } else if (command->kind == COMMAND_TELL ||
                (command->kind == COMMAND_RESIGN && targets_leader)) {
-        /* It is not known what a message means, nor when a program will act on it. */
+        /* We know neither what a message means nor when a program will act on it. */
         self->is_exempt = true;
         disturb_all(monitor);
     }
@@ -214,7 +215,7 @@ static void on_command(struct monitor *monitor, const struct command *command) {
 
 /* ---- messages ---- */
 
-/* Is a message that this node sends now free of any fault's effect? */
+/* Returns true if a message that the node sends now is untainted. */
 static bool is_trusted(const struct stability_checker *self, uint8_t node_id) {
     if (node_id == self->leader)
         return !self->is_exempt;
@@ -244,7 +245,7 @@ static void on_send(struct monitor *monitor, const struct event *event) {
     }
 }
 
-/* Takes note of a message that was delivered or dropped. */
+/* Handles a delivered or dropped message. */
 static void on_arrival(struct monitor *monitor, const struct event *event) {
     struct stability_checker *self = &monitor->stability;
     struct stability_checker_node *sender = &self->node[event->from],
@@ -275,9 +276,9 @@ static void on_arrival(struct monitor *monitor, const struct event *event) {
     }
 }
 
-/* ---- who backs the leader ---- */
+/* ---- supporters ---- */
 
-/* Begins to watch whoever leads now, if that has changed. */
+/* Starts tracking the current leader, if it has changed. */
 static void track_leader(struct monitor *monitor) {
     struct stability_checker *self = &monitor->stability;
     const struct state *state = &monitor->state;
@@ -285,7 +286,7 @@ static void track_leader(struct monitor *monitor) {
     if (leader == self->leader)
         return;
 
-    /* A message that was told while nobody led excuses the next leader. */
+    /* A message injected while there was no leader exempts the next leader. */
     if (self->leader != NODE_NONE && !set_has(state_claimants(state), self->leader))
         self->is_exempt = false;
 
@@ -298,7 +299,7 @@ static void track_leader(struct monitor *monitor) {
         self->node[i].gets_heartbeats = self->node[i].is_passive_follower = false;
 }
 
-/* Does the node follow the leader in its term, as far as it reports such things? */
+/* Returns true if the node follows the leader in its term, as far as its reports show. */
 static bool follows_leader(const struct monitor *monitor, uint8_t node_id) {
     const uint8_t leader = monitor->stability.leader;
     const struct state_node *node = &monitor->state.node[node_id];
@@ -312,7 +313,7 @@ static bool follows_leader(const struct monitor *monitor, uint8_t node_id) {
            !term_is_newer(node->term, monitor->state.node[leader].term);
 }
 
-/* Has a follower been without a fault for long enough? */
+/* Returns true if a follower has been fault-free for long enough. */
 static bool has_settled(const struct monitor *monitor, const struct stability_checker_node *node) {
     const struct state *state = &monitor->state;
     if (node->gets_heartbeats || node->delay_us > 0)
@@ -327,7 +328,7 @@ static bool has_settled(const struct monitor *monitor, const struct stability_ch
            state->now_us >= node->fault_free_since_us + needed_us;
 }
 
-/* Brings each node's is_settled up to date, and returns the settled ones with the leader. */
+/* Updates is_settled of each node.  Returns the settled nodes and the leader. */
 static struct node_set settle(struct monitor *monitor) {
     struct stability_checker *self = &monitor->stability;
     struct node_set settled = set_of(self->leader);
@@ -338,7 +339,7 @@ static struct node_set settle(struct monitor *monitor) {
             continue;
 
         if (!follows_leader(monitor, i)) {
-            /* What it has just been sent may be the reason. */
+            /* A message that it has just received may be the cause. */
             node->may_hold_votes |= node->is_settled;
             unsettle(monitor, i);
         } else if (node->is_settled || has_settled(monitor, node)) {
@@ -351,7 +352,7 @@ static struct node_set settle(struct monitor *monitor) {
     return settled;
 }
 
-/* Can a fault of the past still have an effect through a node that is not among the settled? */
+/* Returns true if a past fault may still have an effect through an unsettled node. */
 static bool may_be_tainted(const struct monitor *monitor, struct node_set settled) {
     const struct stability_checker *self = &monitor->stability;
     const struct state *state = &monitor->state;
@@ -361,7 +362,7 @@ static bool may_be_tainted(const struct monitor *monitor, struct node_set settle
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
         if (self->node[i].tainted > 0)
             return true;
-        /* What polled nodes tell each other cannot be seen. */
+        /* Messages between polled nodes are invisible. */
         if (set_has(rest, i) && (self->node[i].may_hold_votes || is_polled(monitor)))
             return true;
     }
@@ -369,14 +370,14 @@ static bool may_be_tainted(const struct monitor *monitor, struct node_set settle
     return state->now_us < self->tainted_until_us;
 }
 
-/* Makes the settled nodes backers, if they are a majority and nothing is in doubt. */
+/* Makes the settled nodes supporters, if they are a majority and nothing is tainted. */
 static void add_supporters(struct monitor *monitor) {
     struct stability_checker *self = &monitor->stability;
     const struct state *state = &monitor->state;
     if (self->leader == NODE_NONE || self->is_exempt || !is_healthy(monitor, self->leader))
         return;
 
-    /* A leader that has been removed is to go. */
+    /* A leader that was removed from the cluster is expected to step down. */
     if (!set_has(state_participants(state), self->leader))
         return;
 
@@ -394,7 +395,7 @@ static void add_supporters(struct monitor *monitor) {
     self->was_checked = true;
 }
 
-/* ---- a leader that has no backers yet ---- */
+/* ---- a leader without supporters ---- */
 
 /* Returns the leader and those of `eligible` that are in its term, if they are a majority and no
  * fault has begun or ended in that term.  Otherwise returns the empty set. */
@@ -417,8 +418,8 @@ static struct node_set term_majority(const struct monitor *monitor, struct node_
     return has_leader && state_is_majority(state, voters) ? voters : SET_EMPTY;
 }
 
-/* Call when the leader steps down on its own timer.  No late vote is to blame for that, so its
- * voters back it although they have not settled. */
+/* Called when the leader steps down on its own timer.  A late vote cannot have caused that, so its
+ * voters count as supporters although they have not settled. */
 static void use_voters_as_supporters(struct monitor *monitor) {
     struct stability_checker *self = &monitor->stability;
     self->supporters = term_majority(monitor, nodes_where(monitor, is_fault_free));
@@ -431,7 +432,7 @@ static bool is_lease_expiring(const struct monitor *monitor) {
     return monitor->stability.lease_us <= monitor->state.now_us + round_trip_us(monitor);
 }
 
-/* Is the node handling a message that cannot justify an end of the leader's term? */
+/* Returns true if the node is handling a message that cannot justify ending the leader's term. */
 static bool handles_harmless_message(const struct monitor *monitor, uint8_t node_id) {
     const struct stability_checker *self = &monitor->stability;
     const struct stability_checker_node *node = &self->node[node_id];
@@ -514,10 +515,10 @@ static void on_alarm(struct stability_checker *self, uint8_t node_id) {
     }
 }
 
-/* ---- nodes that return ---- */
+/* ---- restarted nodes ---- */
 
-/* A node that was down when the backing began may have stored a later term that it had rightly
- * begun.  Its first report tells. */
+/* A node that was down when support began may have legitimately stored a later term.  Its first
+ * report shows whether it did. */
 static void on_role(struct monitor *monitor, const struct event *event) {
     struct stability_checker *self = &monitor->stability;
     if (is_polled(monitor)) {
@@ -538,16 +539,17 @@ static void on_start(struct monitor *monitor, const struct event *event) {
     struct stability_checker *self = &monitor->stability;
     const bool is_absent = set_has(self->absent, event->node);
 
-    /* While the leader had backers, the node can have stored nothing that deposes it rightly. */
+    /* While the leader had supporters, the node cannot have stored anything that justifies deposing
+     * it. */
     self->node[event->node].may_hold_votes =
         event->revived && (is_absent || set_is_empty(self->supporters));
     if (is_polled(monitor) && is_absent)
         disturb_all(monitor);
 }
 
-/* ---- the verdict ---- */
+/* ---- reporting ---- */
 
-/* Writes how the leader has lost its place.  Returns false if it has not. */
+/* Describes how the leader was deposed.  Returns false if it was not. */
 static bool describe_loss(const struct monitor *monitor, struct text *out) {
     const struct stability_checker *self = &monitor->stability;
     const struct state *state = &monitor->state;
@@ -578,7 +580,7 @@ static bool describe_loss(const struct monitor *monitor, struct text *out) {
     return false;
 }
 
-/* If the lease runs out, any delay may be to blame. */
+/* If the lease expires, any delay may be the cause. */
 static void exempt_late_renewal(struct monitor *monitor) {
     struct stability_checker *self = &monitor->stability;
     if (!is_lease_expiring(monitor))
@@ -600,7 +602,7 @@ static void check_leader(struct monitor *monitor) {
     if (set_is_empty(self->supporters))
         return;
 
-    /* While the leader still claims its place, the sentence begins with another node. */
+    /* If the leader still claims its role, the sentence begins with another node. */
     const bool still_claims = monitor->state.node[self->leader].role == ROLE_LEADER;
     violations_add(&monitor->found, PROPERTY_STABILITY,
                    "%s, although %s had reached a majority without a fault for %s (%s)", loss.data,
@@ -610,7 +612,6 @@ static void check_leader(struct monitor *monitor) {
     disturb_all(monitor);
 }
 
-/* Takes note of what the event says about faults and messages. */
 static void track_event(struct monitor *monitor, const struct event *event) {
     struct stability_checker *self = &monitor->stability;
     const bool is_message =
@@ -642,7 +643,7 @@ static void track_event(struct monitor *monitor, const struct event *event) {
     self->voters = state_voters(&monitor->state);
 }
 
-/* A cluster is ready when it has formed, so nothing is left to settle. */
+/* A ready cluster has already formed, so all nodes count as settled. */
 static void on_ready(struct monitor *monitor) {
     track_leader(monitor);
     for (uint8_t i = 0; i < monitor->state.elect.nodes; i++)

@@ -1,5 +1,5 @@
-/* The properties that a run could not judge, each with the reason.  A verdict lists them, so that
- * "no violation" is not taken to mean that they hold. */
+/* Formats the unchecked properties.  A verdict lists them so that "no violation" is not misread as
+ * proof that they hold. */
 #include "core/checker/unchecked.h"
 
 #include "core/base/require.h"

@@ -1,4 +1,4 @@
-/* Finds the verdict of a run, and puts it into words. */
+/* Computes and formats the verdict of a run. */
 #include "core/checker/verdict.h"
 
 #include <inttypes.h>
@@ -19,7 +19,6 @@
 
 /* ---- the verdict ---- */
 
-/* Returns a bit for each property that was not judged for this reason. */
 static uint64_t properties_with_reason(const struct unchecked *unchecked,
                                        enum unchecked_reason reason) {
     uint64_t bits = 0;
@@ -33,7 +32,7 @@ static enum run_cause find_cause(const struct verdict *self, const struct monito
     if (self->exit > EXIT_SIGNAL_BASE)
         return CAUSE_INTERRUPTED;
 
-    /* More patience would not undo a split brain. */
+    /* Waiting longer would not undo a split brain. */
     if (has_failed && self->failure.is_violation &&
         self->failure.property == PROPERTY_SINGLE_LEADER)
         return CAUSE_VIOLATION;
@@ -93,7 +92,7 @@ struct verdict verdict_of(const struct monitor *monitor, int64_t now_us, uint64_
     return self;
 }
 
-/* ---- words ---- */
+/* ---- formatting ---- */
 
 const char *verdict_label(int exit) {
     switch (exit) {
@@ -108,7 +107,6 @@ const char *verdict_label(int exit) {
     }
 }
 
-/* Returns what a violation of the property means. */
 static const char *default_violation_text(enum property property) {
     static const char *const texts[PROPERTY_COUNT] = {
         [PROPERTY_ELECTION_SAFETY] = "two nodes led in the same term",
@@ -125,7 +123,6 @@ static const char *default_violation_text(enum property property) {
         [PROPERTY_NODE_PROTOCOL] = "a node's program failed",
         [PROPERTY_DOWNTIME_LIMIT] = "an outage was longer than the limit",
     };
-    /* A property without a sentence of its own has the label of its row. */
     return texts[property] != NULL ? texts[property] : property_info(property)->violation_label;
 }
 
@@ -143,7 +140,7 @@ void verdict_describe_expectations(const struct trace_verdict *counts, struct te
 
 /* ---- the reason ---- */
 
-/* Writes which expectation failed first, and how many others did. */
+/* Describes the first failed expectation and counts the others. */
 static void describe_expectation(const struct verdict *self, const char *file, struct text *out) {
     const uint64_t others = self->counts.expectations_failed - 1;
     const unsigned line = self->failure.line;
@@ -160,7 +157,7 @@ static void describe_expectation(const struct verdict *self, const char *file, s
         text_add(out, " was not met");
 }
 
-/* Writes by how much the limit of --max-downtime was exceeded. */
+/* Describes how --max-downtime was exceeded. */
 static void describe_outage(const struct verdict *self, struct text *out) {
     const struct summary *summary = &self->summary;
     const int64_t limit_us = self->max_downtime_us;
@@ -177,7 +174,6 @@ static void describe_outage(const struct verdict *self, struct text *out) {
         text_addf(out, "an outage of %s exceeded the limit of %s", length.data, limit.data);
 }
 
-/* Writes why the run failed. */
 static void describe_failure(const struct verdict *self, const char *file, struct text *out) {
     const struct summary *summary = &self->summary;
     const struct main_failure *failure = &self->failure;
@@ -205,7 +201,6 @@ static void describe_failure(const struct verdict *self, const char *file, struc
         text_add(out, default_violation_text(property));
 }
 
-/* Writes what held in a run that passes. */
 static void describe_success(const struct verdict *self, struct text *out) {
     const struct summary *summary = &self->summary;
     const uint64_t met = self->counts.expectations_met;
@@ -225,12 +220,12 @@ static void describe_success(const struct verdict *self, struct text *out) {
         text_add(out, self->has_expected_violation ? "no unexpected violation"
                                                    : "no violation of safety");
 
-    /* A pass that ends in an outage would surprise without this. */
+    /* Without this note, a pass that ends in an outage would be surprising. */
     if (met == 0 && summary->is_ongoing[SUMMARY_DOWNTIME])
         text_add(out, ", but no expectations were given");
 }
 
-/* Writes which of the required properties could not be checked. */
+/* Describes the required properties that could not be checked. */
 static void describe_unchecked(const struct unchecked *unchecked, uint64_t required,
                                struct text *out) {
     if (properties_with_reason(unchecked, UNCHECKED_NOT_STARTED) != 0) {

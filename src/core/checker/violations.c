@@ -1,4 +1,4 @@
-/* The list to which the judges add the violations that they find. */
+/* Maintains the list of violations in time order. */
 #include "core/checker/violations.h"
 
 #include <stdarg.h>
@@ -7,8 +7,7 @@
 #include "core/base/time.h"
 #include "core/trace/property.h"
 
-/* Puts a violation into the list, which is in the order of time; in a full list it replaces the
- * last one.  Returns its text, which begins like "election safety: ". */
+/* Inserts a violation and returns its text, which starts with the property title. */
 static struct text insert(struct violations *self, enum property property, int64_t t_us,
                           bool is_deadline_miss) {
     if (self->count < VIOLATIONS_MAX)

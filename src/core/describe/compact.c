@@ -1,4 +1,4 @@
-/* Times, terms and names in few columns. */
+/* Compact formatting of times, terms and node names. */
 #include "core/describe/compact.h"
 
 #include <inttypes.h>
@@ -11,7 +11,7 @@
 
 struct short_text compact_duration(int64_t us) {
     const int64_t ms = time_max(us, 0) / US_PER_MS, seconds = ms / 1000, hours = seconds / 3600;
-    /* From 100 ms on it is in steps of 10 ms. */
+    /* From 100 ms, round down to steps of 10 ms. */
     if (seconds == 0)
         return short_format("%d ms", (int)(ms < 100 ? ms : ms - ms % 10));
     if (seconds < 10)

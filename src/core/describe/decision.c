@@ -1,6 +1,5 @@
-/* Explains the decisions of the built-in election.  A table turns the reason in an event into the
- * rule, its guards and what would have changed the outcome.  A guard is a condition that a rule
- * tests. */
+/* Explains the decisions of the built-in election.  Tables map the reason in an event to the rule,
+ * its guards (the conditions that the rule tests), and what would have changed the outcome. */
 #include "core/describe/decision.h"
 
 #include "core/base/node.h"
@@ -26,17 +25,16 @@ struct seen_message {
     enum message_kind kind;
     uint8_t origin;
     uint32_t term, needed_term;
-    int64_t sent_us;       /* of a heartbeat; TIME_PAST: unknown */
+    int64_t sent_us;       /* of a heartbeat; TIME_PAST if unknown */
     struct node_set votes; /* only if `is_known` */
     bool is_known, is_direct;
 };
 
-/* Who decided, when, and about which message. */
 struct decision {
     const struct state *state;        /* before the step */
-    const struct state_node *decider; /* the deciding node in that state */
+    const struct state_node *decider; /* the deciding node in `state` */
     const struct timers *timers;
-    uint8_t node; /* who decides */
+    uint8_t node;
     const char *name;
     int64_t t_us;
     struct seen_message message;
@@ -44,7 +42,7 @@ struct decision {
 
 /* ---- the table ------------------------------------------------------------------------------- */
 
-/* The order matters: describe_clause() takes those from IS_LEADING on for guards of a leader. */
+/* The order matters: describe_clause() treats IS_LEADING and later entries as a leader's guards. */
 enum guard {
     NO_GUARD,
     IS_FOLLOWER,
@@ -75,7 +73,7 @@ enum guard {
     HAS_RESIGNED,
 };
 
-/* The reason implies that a guard held (YES) or failed (NO), or leaves it to the state (LOOK). */
+/* Whether the reason implies that a guard held or failed, or the state must be consulted. */
 enum guard_outcome { FROM_STATE, YES, NO };
 
 struct clause {
@@ -83,7 +81,7 @@ struct clause {
     enum guard guard;
 };
 
-/* What-ifs with numbers in them. */
+/* What-ifs whose text is computed. */
 enum { IF_STILL_BOUND = 1, IF_FREE = 2, IF_VOTE_RENEWED = 4 };
 enum { IF_LATE = 8, IF_QUORUM = 16, IF_TERM = 32, IF_RENEWED = 64 };
 
@@ -101,7 +99,7 @@ struct rule_description {
 #define MAY_PRE_VOTE {YES, IS_FOLLOWER}, {YES, IS_FREE}, {YES, HAS_WAITED}, {YES, HAS_TURN}
 #define LEADS_IN_TERM {YES, IS_LEADING}, {YES, IN_TERM}
 
-/* Why a node did something. */
+/* Indexed by the reason for an action. */
 static const struct rule_description by_reason[REASON_COUNT] = {
     [REASON_PRE_VOTE_DUE] = {{MAY_PRE_VOTE}, .what_ifs = IF_VOTE_RENEWED},
     [REASON_RETRY] = {{MAY_PRE_VOTE, {NO, RING_ELECTED}}, IF_VOTE_RENEWED, IF_RING},
@@ -147,7 +145,7 @@ static const struct rule_description by_reason[REASON_COUNT] = {
         .what_if = IF_OTHER_LEADER},
 };
 
-/* Why a node ignored a message: [reason][is it a heartbeat?] */
+/* Why a node ignored a message, indexed by [reason][is_heartbeat]. */
 static const struct rule_description by_drop[DROP_COUNT][2] = {
     [DROP_VOTE_STILL_VALID][0] = {{{NO, IS_FREE}, {FROM_STATE, IS_BETTER}}, .what_ifs = IF_FREE},
     [DROP_LOWER_PRIORITY][0] = {{{YES, IS_FREE}, {NO, IS_BETTER}},
@@ -174,7 +172,7 @@ static const struct rule_description by_drop[DROP_COUNT][2] = {
         .what_if = "had it returned before the newer one, it would have renewed the lease"},
 };
 
-/* What a node tests when no event carries its reason: [message][is it the node's own?] */
+/* What a node tests when no event carries a reason, indexed by [message][is_own_message]. */
 static const struct rule_description by_message[MESSAGE_COUNT][2] = {
     [MESSAGE_PRE_VOTE][0] = {{{FROM_STATE, IS_FREE}, {FROM_STATE, IS_BETTER}},
         .what_if = "a pre-vote ends at a better candidate, or at a node that is not free to vote"},
@@ -191,8 +189,8 @@ static const struct rule_description by_message[MESSAGE_COUNT][2] = {
 };
 /* clang-format on */
 
-/* Finds the explanation of an event, and adds its rule to the answer: by the reason for a drop,
- * else by the reason that the event gives, else by the kind of message. */
+/* Finds the table row for an event, and adds its rule to *out.  The row is chosen by the drop
+ * reason, else by the event's reason, else by the kind of message. */
 static const struct rule_description *find_rule_description(const struct decision *decision,
                                                             const struct event *event,
                                                             struct explanation *out) {
@@ -204,14 +202,14 @@ static const struct rule_description *find_rule_description(const struct decisio
         return &by_drop[event->drop_reason][heartbeat];
     }
 
-    /* A node that is asked directly and does not vote stays silent, so no event has its reason.
-     * There are only two: it is still bound, or else the term is too low. */
+    /* A node that denies a direct request stays silent, so no event has the reason.  Either the
+     * node is still bound by a vote, or the term is too low. */
     enum reason reason = event->reason;
     if (event->kind == EVENT_DELIVER && event->direct && !is_own)
         reason = decision->t_us < decision->decider->vote_until_us ? REASON_VOTE_STILL_VALID
                                                                    : REASON_LOW_TERM;
-    /* A reason without a row has no guard.  reason_table[] has the rule that a reason belongs
-     * to, but asking directly is rule 8 whatever the reason. */
+    /* A reason without a row has no guard.  reason_table[] maps reasons to rules, but a direct
+     * request is always rule 8. */
     if (by_reason[reason].clauses[0].guard != NO_GUARD) {
         const bool is_request = event->kind == EVENT_SEND && event->direct && is_own;
         explanation_add_rule(
@@ -238,9 +236,8 @@ struct phrase decision_free_guard(const struct state *state, uint8_t node, int64
                                                          : node_name(node_state->voted_for);
     const int64_t left_us = time_minus(node_state->vote_until_us, now_us);
 
-    /* The rule that its last vote came from, for the case that this is switched off.  Without
-     * a heartbeat since its start, it is the wait after a revival (RULE_WAIT_AFTER_REVIVE); else a
-     * vote for itself or for another. */
+    /* Find the rule that binds the node's last vote, in case that rule is disabled.  Without a
+     * heartbeat since the node started, it is RULE_WAIT_AFTER_REVIVE. */
     enum rule rule = node_state->voted_for == node ? RULE_OWN_VOTE_TIMEOUT : RULE_VOTE_TIMEOUT;
     if (node_state->heartbeat_us == TIME_PAST)
         rule = RULE_WAIT_AFTER_REVIVE;
@@ -278,7 +275,6 @@ struct phrase decision_quorum_guard(const struct state *state, enum message_kind
         compact_names(set_intersect(votes, state_voters(state))).data, state_quorum_size(state));
 }
 
-/* Does the guard hold according to the state? */
 static bool guard_holds(const struct decision *decision, enum guard guard) {
     const struct seen_message *message = &decision->message;
     switch (guard) {
@@ -303,17 +299,17 @@ static bool guard_holds(const struct decision *decision, enum guard guard) {
     case VOTE_COVERED:
         return decision->decider->term <= message->term;
     default:
-        /* All others are never LOOK in the tables, and rule_of() has no rule for them. */
+        /* No other guard is FROM_STATE in the tables, or has a rule in rule_of(). */
         UNREACHABLE();
     }
 }
 
-/* The rule that, when broken, skips this guard; RULE_COUNT: none. */
+/* Returns the rule whose breaking skips this guard, or RULE_COUNT. */
 static enum rule rule_of(const struct decision *decision, enum guard guard) {
     const bool pre_vote = decision->message.kind == MESSAGE_PRE_VOTE;
     switch (guard) {
     case IS_FREE:
-        /* Only the test before passing on another's pre-vote can be switched off. */
+        /* Only the test before forwarding another node's pre-vote can be disabled. */
         return pre_vote && decision->message.origin != decision->node ? RULE_LEADER_STICKINESS
                                                                       : RULE_COUNT;
     case HAS_QUORUM:
@@ -331,14 +327,13 @@ static enum rule rule_of(const struct decision *decision, enum guard guard) {
     }
 }
 
-/* Words a guard of the rules for pre-votes and voting (1 to 3) with its facts; `held` says
- * whether it held.  Empty if there is nothing to say. */
+/* Describes a guard of the rules for pre-votes and voting (1 to 3).  May return an empty phrase. */
 static struct phrase voting_guard(const struct decision *decision, enum guard guard, bool held) {
     const struct state_node *decider = decision->decider;
     const char *origin = node_name(decision->message.origin);
     const char *role = decider->role == ROLE_CANDIDATE ? "is a candidate already" : "is the leader";
     const bool directly = state_pre_votes_directly(decision->state, decision->node);
-    /* Node number i waits i turns longer: of a hop's timeout if it asks directly, else of the
+    /* Node i waits i turns longer.  A turn is the hop timeout for direct requests, else the
      * stagger. */
     const int64_t turn_us =
         directly ? decision->timers->hop_timeout_us : decision->timers->stagger_us;
@@ -398,8 +393,8 @@ static struct phrase voting_guard(const struct decision *decision, enum guard gu
     }
 }
 
-/* Words a guard of the rules for leading, stepping down and handing over (4 to 9) with its
- * facts; `held` says whether it held.  Empty if there is nothing to say. */
+/* Describes a guard of the rules for leading, stepping down and handing over (4 to 9).  May return
+ * an empty phrase. */
 static struct phrase leading_guard(const struct decision *decision, enum guard guard, bool held) {
     const struct state_node *decider = decision->decider;
     const struct seen_message *message = &decision->message;
@@ -472,10 +467,9 @@ static struct phrase leading_guard(const struct decision *decision, enum guard g
     }
 }
 
-/* Adds the line for one guard.  Whether it held is taken from the table, or from the state if
- * the table leaves it open or a broken rule skips the test.  If the node went on although the
- * guard failed, the broken rule is named.  Guards that did not decide, or that nearly always
- * hold, are marked as minor. */
+/* Adds the line for one guard.  Its outcome comes from the table, or from the state if the table
+ * says so or a broken rule skips the test.  If the node proceeded despite a failed guard, the
+ * broken rule is named.  Guards that did not decide, or nearly always hold, are marked as minor. */
 static void describe_clause(const struct decision *decision, struct clause clause,
                             struct explanation *out) {
     const enum guard guard = clause.guard;
@@ -496,27 +490,26 @@ static void describe_clause(const struct decision *decision, struct clause claus
     if (phrase_is_empty(&description))
         return;
 
-    /* With `quorum none` votes are not counted, so any number will do. */
+    /* With `quorum none`, votes are not counted. */
     const bool is_satisfied =
         held || (guard == HAS_QUORUM && decision->state->elect.policy == QUORUM_NONE);
     const bool is_routine =
         guard == IS_FOLLOWER || guard == HAS_TURN || guard == IS_LEADING || guard == IN_TERM;
     explanation_add_guard(out, is_satisfied, "%s", description.data);
-    /* This is the line that explanation_add_guard() has just added; the short form of an answer
-     * leaves out minor ones. */
+    /* Mark the line that explanation_add_guard() has just added.  The short form omits minor
+     * lines. */
     const bool is_described_below = guard == RING_ELECTED; /* by describe_after_pre_vote() */
     out->line[out->count - 1].is_minor =
         clause.outcome == FROM_STATE || (is_routine && held) || is_described_below;
-    /* YES can fail only if the test was skipped, so `rule` is a real one here. */
+    /* YES can fail only if the test was skipped, so `rule` is valid here. */
     if (clause.outcome == YES && !is_satisfied)
         (void)explanation_add_if_broken(decision->state, rule, out);
 }
 
-/* ---- what would have changed it -------------------------------------------------------------- */
+/* ---- what-ifs ---- */
 
-/* Adds the what-ifs about the node's vote that the bits of what_ifs ask for: had it still
- * been bound (IF_STILL_BOUND), been free already (IF_FREE), or voted again instead of
- * sending a pre-vote (IF_VOTE_RENEWED). */
+/* Adds the selected what-ifs about the node's vote: had it still been bound (IF_STILL_BOUND), been
+ * free already (IF_FREE), or voted again instead of sending a pre-vote (IF_VOTE_RENEWED). */
 static void describe_if_bound(const struct decision *decision, unsigned what_ifs,
                               struct explanation *out) {
     const struct state_node *decider = decision->decider;
@@ -536,8 +529,8 @@ static void describe_if_bound(const struct decision *decision, unsigned what_ifs
                 ? 0
                 : elect_pre_vote_grace_us(&decision->state->elect, decision->node, decider->role,
                                           decision->message.origin, decision->message.is_direct);
-        /* free_us is how long ago the vote ended.  It is quoted only if that was within the
-         * last P, and with 1 us more, since a node is free at the very end of its vote. */
+        /* free_us is the time since the vote expired.  Quote it only if it is within the vote
+         * timeout, and add 1 us, since a node is free at the instant of expiry. */
         if (bound && free_us <= decision->timers->vote_timeout_us)
             explanation_add_what_if(
                 out, "had %s's vote for %s been valid %s longer, it would %s", decision->name,
@@ -570,8 +563,9 @@ static void describe_if_bound(const struct decision *decision, unsigned what_ifs
     }
 
     if (what_ifs & IF_VOTE_RENEWED) {
-        /* One more heartbeat would have renewed the vote.  Its sender is named only if that
-         * is another node, the vote ended within the last E, and votes bind in this run. */
+        /* One more heartbeat would have renewed the vote.  Name its sender only if that is another
+         * node, the vote expired within the pre-vote interval, and votes are binding in this
+         * run. */
         if (bound && decider->voted_for != decision->node &&
             free_us <= decision->timers->pre_vote_interval_us &&
             !rule_is_broken(decision->state->elect.broken, RULE_VOTE_TIMEOUT))
@@ -587,8 +581,8 @@ static void describe_if_bound(const struct decision *decision, unsigned what_ifs
     }
 }
 
-/* Adds the what-ifs about the message that the bits of what_ifs ask for: had it renewed the
- * lease, had a higher term, come sooner or later, or had more or fewer votes. */
+/* Adds the selected what-ifs about the message: had it renewed the lease, had a higher term, come
+ * sooner or later, or had more or fewer votes. */
 static void describe_if_message(const struct decision *decision, unsigned what_ifs,
                                 struct explanation *out) {
     const struct seen_message *message = &decision->message;
@@ -602,13 +596,13 @@ static void describe_if_message(const struct decision *decision, unsigned what_i
         /* The next term, without overflow. */
         explanation_add_what_if(out, "with term %u or later it would have got the vote",
                                 decision->decider->term + (decision->decider->term < UINT32_MAX));
-    /* The rest needs the message's votes or its time of sending. */
+    /* The rest needs the message's votes or its send time. */
     if (!message->is_known)
         return;
 
     if ((what_ifs & IF_LATE) && message->sent_us != TIME_PAST &&
         !rule_is_broken(broken, RULE_LEASE_FROM_SEND)) {
-        /* What is left of L since the sending.  At 0 it is too late already, hence the 1 us
+        /* The lease time left since the message was sent.  0 is already too late, hence the 1 us
          * below. */
         const int64_t left_us =
             time_minus(decision->timers->lease_us, time_minus(decision->t_us, message->sent_us));
@@ -623,7 +617,7 @@ static void describe_if_message(const struct decision *decision, unsigned what_i
 
     if ((what_ifs & IF_QUORUM) && decision->state->elect.policy != QUORUM_NONE &&
         !rule_is_broken(broken, rule_of(decision, HAS_QUORUM))) {
-        /* spare: the votes beyond a quorum; negative if some are missing. */
+        /* Negative if votes are missing. */
         const int surplus =
             state_votes(decision->state, message->votes) - state_quorum_size(decision->state);
         if (surplus >= 0)
@@ -636,13 +630,12 @@ static void describe_if_message(const struct decision *decision, unsigned what_i
     }
 }
 
-/* ---- what follows from it -------------------------------------------------------------------- */
+/* ---- consequences ---- */
 
-/* Adds the consequences of a node's sending a pre-vote: how it asks, and what it does if it
- * wins. */
+/* Adds the consequences of sending a pre-vote: how it is sent, and what happens if it wins. */
 static void describe_after_pre_vote(const struct decision *decision, struct explanation *out) {
     const struct state *state = decision->state;
-    /* An earlier attempt has failed, so with the rule kept it asks directly now.  With `quorum
+    /* After a failed attempt the node asks directly, unless that rule is broken.  With `quorum
      * none` no node ever does. */
     if (decision->decider->last_attempt_us != TIME_PAST && state->elect.policy != QUORUM_NONE)
         (void)explanation_add_if_broken(state, RULE_DIRECT_MESSAGES, out);
@@ -659,8 +652,8 @@ static void describe_after_pre_vote(const struct decision *decision, struct expl
         state_quorum_size(state), set_count(state_voters(state)), decision->decider->term + 1);
 }
 
-/* Adds the consequences of a vote: what is stored and how long the vote lasts.  A vote
- * that is over at once can only come from a broken rule. */
+/* Adds the consequences of a vote: what is stored and how long the vote lasts.  A vote expires
+ * immediately only if a rule is broken. */
 static void describe_after_vote(const struct decision *decision, const struct event *event,
                                 struct explanation *out) {
     const struct short_text left = short_time(time_minus(event->vote_until_us, event->t_us));
@@ -686,7 +679,7 @@ static void describe_after_vote(const struct decision *decision, const struct ev
                                event->term, left.data);
     }
 
-    /* Where a lease may outlast a vote, the answer about any vote says so. */
+    /* If a lease may outlast a vote, every vote's explanation mentions that. */
     (void)explanation_add_if_broken(decision->state, RULE_LEASE_WITHIN_VOTES, out);
 }
 
@@ -739,14 +732,13 @@ static void describe_after_role(const struct decision *decision, const struct ev
     }
 }
 
-/* Adds the consequences of sending a message, the node's own or one that it passes on, and names
- * the nodes that the hop skips. */
+/* Adds the consequences of sending or forwarding a message, and names the nodes that the hop
+ * skips. */
 static void describe_after_send(const struct decision *decision, const struct event *event,
                                 struct explanation *out) {
     const struct state *state = decision->state;
     const char *forwards = event->direct ? "sends it straight back" : "passes it on";
-    /* own: it is the message's origin.  asks: the message names a higher term that a voter
-     * needs. */
+    /* is_request: the message carries a higher term that a voter needs. */
     const bool is_own = event->origin == event->from,
                is_request = event->needed_term > decision->decider->term;
     if (event->message == MESSAGE_RESIGNATION) {
@@ -764,16 +756,15 @@ static void describe_after_send(const struct decision *decision, const struct ev
             state_quorum_size(state), set_count(state_voters(state)));
     } else if (event->message == MESSAGE_PRE_VOTE) {
         explanation_add_effect(out, "it has no objection, and %s", forwards);
-        /* It has passed on a better candidate, to which it should give way. */
+        /* The node has forwarded a better candidate's pre-vote, and should give way. */
         if (event->origin < event->from)
             (void)explanation_add_if_broken(state, RULE_GIVE_WAY, out);
     } else if (set_has(event->votes, event->from)) {
         explanation_add_effect(out, "it has voted for it, and %s", forwards);
     } else {
         explanation_add_effect(out, "it does not vote for it, but still %s", forwards);
-        /* Only a free node may ask for a higher term, and it must: a bound one that asks
-         * breaks RULE_HIGHER_TERM_WHEN_FREE, and with RULE_HIGHER_TERM broken a free one does not
-         * ask. */
+        /* A node must request a higher term exactly when it is free.  A bound node that does breaks
+         * RULE_HIGHER_TERM_WHEN_FREE; a free node that does not breaks RULE_HIGHER_TERM. */
         if (event->reason == REASON_VOTE_STILL_VALID && is_request)
             (void)explanation_add_if_broken(state, RULE_HIGHER_TERM_WHEN_FREE, out);
         if (event->reason != REASON_VOTE_STILL_VALID &&
@@ -786,8 +777,8 @@ static void describe_after_send(const struct decision *decision, const struct ev
     if (event->direct)
         return;
 
-    /* The nodes that the message skips lie between sender and receiver; next[] is each node's
-     * successor on the ring.  Under `quorum active` only state->members are tried at all. */
+    /* The skipped nodes lie between sender and receiver on the ring.  With `quorum active`, only
+     * state->members are tried. */
     uint8_t node = event->from;
     for (int hops = 1; hops < state->elect.nodes; hops++) {
         node = state->elect.next[node];
@@ -799,7 +790,6 @@ static void describe_after_send(const struct decision *decision, const struct ev
     }
 }
 
-/* Adds what follows from the event of a decision, by its kind. */
 static void describe_consequences(const struct decision *decision, const struct event *event,
                                   struct explanation *out) {
     switch (event->kind) {
@@ -844,7 +834,7 @@ static void describe_consequences(const struct decision *decision, const struct 
         }
         explanation_add_effect(out, event->direct ? "it does not answer"
                                                   : "the message goes no further");
-        /* A free node that refuses should have asked for a higher term. */
+        /* A free node that denies its vote should have requested a higher term. */
         if (decision->t_us >= decision->decider->vote_until_us)
             (void)explanation_add_if_broken(decision->state, RULE_HIGHER_TERM, out);
     }
@@ -852,8 +842,7 @@ static void describe_consequences(const struct decision *decision, const struct 
 
 /* ---- the message ----------------------------------------------------------------------------- */
 
-/* The message as its SEND event shows it.  A direct answer also counts the votes of earlier
- * answers. */
+/* Returns the message of an EVENT_SEND.  A direct reply includes the votes of earlier replies. */
 static struct seen_message message_as_sent(const struct state *state, const struct event *sent) {
     struct seen_message message = { .kind = sent->message,
                                     .origin = sent->origin,
@@ -864,17 +853,16 @@ static struct seen_message message_as_sent(const struct state *state, const stru
                                     .votes = sent->votes,
                                     .is_known = true,
                                     .is_direct = sent->direct };
-    /* The message while it is on its way, or NULL. */
     const struct state_message *flight = state_message(state, sent->id);
 
-    /* Direct answers are counted together. */
+    /* Direct replies are counted together. */
     if (flight != NULL)
         message.votes = set_union(message.votes, state_collected_votes(state, flight));
     return message;
 }
 
-/* Reconstructs the message that an event is about: from its SEND event if that is known, else
- * from what the event itself implies. */
+/* Reconstructs the message that an event is about, from its EVENT_SEND if known, else from the
+ * event itself. */
 static struct seen_message find_message(const struct state *state,
                                         const struct explanation_query *query) {
     const struct event *event = query->event, *sent = query->sent;
@@ -884,9 +872,9 @@ static struct seen_message find_message(const struct state *state,
     if (arrives && sent != NULL)
         return message_as_sent(state, sent);
 
-    /* What the event itself shows of it.  A lease, or a change of role for any other reason, is
-     * about the node's own heartbeat.  A node that steps down because it voted has the vote in
-     * `answer`.  The remaining events (vote, follow, release) name the origin as `leader`. */
+    /* Infer the message from the event.  A lease, or a role change for any other reason, is about
+     * the node's own heartbeat.  If a node steps down because it voted, the vote is the query's
+     * response.  Vote, follow and release events have the origin in `leader`. */
     struct seen_message message = {
         .kind = MESSAGE_HEARTBEAT, .origin = event->node, .term = event->term, .sent_us = TIME_PAST
     };
@@ -903,20 +891,20 @@ static struct seen_message find_message(const struct state *state,
         message.origin = event->leader;
     }
 
-    /* The SEND counts only if it is of the message that this event is about. */
+    /* Use the EVENT_SEND only if it is for the same message. */
     const bool is_own = message.origin == event->node;
     if (sent != NULL && sent->message == message.kind && is_own == (sent->origin == event->node)) {
         message = message_as_sent(state, sent);
     } else if (is_own && (query->cause == NULL || query->cause->kind == EVENT_PRE_VOTE)) {
-        /* No other message caused the step, so the node is alone on the ring, and has its own
-         * message back at once, with its own vote. */
+        /* No other message caused the step, so the node is alone on the ring, and its message
+         * returns immediately with its own vote. */
         message.sent_us = event->t_us;
         message.votes = set_of(event->node);
         message.is_known = true;
     }
 
-    /* The event has the term that was asked for.  A lease has its votes; for a candidate that
-     * gives up, the state knows who voted for it. */
+    /* The event has the requested term.  A lease has its votes; for a candidate that gives up, the
+     * state has them. */
     if (event->reason == REASON_TERM_NEEDED)
         message.needed_term = event->term;
     if (event->kind == EVENT_LEASE || event->reason == REASON_CANDIDATE_TIMEOUT) {
@@ -930,12 +918,11 @@ static struct seen_message find_message(const struct state *state,
 
 void decision_explain(const struct state *before, const struct explanation_query *query,
                       struct explanation *out) {
-    /* The reason is taken from about->answer if there is one, because the arrival of a message
-     * carries none. */
+    /* Take the reason from the response if there is one, because a delivery carries none. */
     const struct event *event = query->event;
     const struct event *outcome = query->response != NULL ? query->response : event;
 
-    /* not every trace gives a message's event a node */
+    /* Some traces omit `node` in message events. */
     uint8_t node = event->node;
     if (event->kind == EVENT_SEND)
         node = event->from;
@@ -961,7 +948,7 @@ void decision_explain(const struct state *before, const struct explanation_query
     if (rule_description->what_if != NULL)
         explanation_add_what_if(out, "%s", rule_description->what_if);
 
-    /* An arrival has the consequences of the event that it led to. */
+    /* A delivery has the consequences of the event that it led to. */
     if (event->kind == EVENT_DELIVER && outcome->kind == EVENT_VOTE)
         explanation_add_effect(out, "it votes for it");
     describe_consequences(&decision, event->kind == EVENT_DELIVER ? outcome : event, out);

@@ -1,4 +1,4 @@
-/* Why a node of the built-in election decided as it did. */
+/* Explains the decisions of a node in the built-in election. */
 #pragma once
 
 #include <stdbool.h>
@@ -11,15 +11,15 @@
 #include "core/describe/explanation_lines.h"
 #include "core/trace/state.h"
 
-/* Adds the rule, its guards and the what-ifs for an event that follows from a decision. */
+/* Adds the rule, its guards and the what-ifs for an event that results from a decision. */
 void decision_explain(const struct state *before, const struct explanation_query *query,
                       struct explanation *out);
 
-/* The guard "free to vote" with its facts, for explanation_add_guard().  held: the node is free at
- * now_us. */
+/* Describes the guard "free to vote" for explanation_add_guard().  `is_satisfied` is whether `node`
+ * is free at `now_us`. */
 struct phrase decision_free_guard(const struct state *state, uint8_t node, int64_t now_us,
                                   bool holds);
 
-/* The guard that a message of this kind has the votes of a quorum, with its facts. */
+/* Describes the guard that a message of this kind has the votes of a quorum. */
 struct phrase decision_quorum_guard(const struct state *state, enum message_kind kind,
                                     struct node_set votes);

@@ -1,4 +1,4 @@
-/* The sentence for each kind of event, and what a node would say about it. */
+/* Formats each kind of event as a sentence, and as a first-person announcement. */
 #include "core/describe/event_text.h"
 
 #include <inttypes.h>
@@ -28,11 +28,10 @@ const char *role_article(const char *role) {
     return text_equal(role, "follower") || text_equal(role, "candidate") ? "a " : "";
 }
 
-/* ---- what an event is ---- */
+/* ---- event descriptions ---- */
 
-/* Writes the link and content of a message: "B > C heartbeat of A, term 3", or for a program "B
- * > C ask, term 3".  At its sending, the votes that it carries and the term that it asks for
- * follow. */
+/* Appends the link and content of a message: "B > C heartbeat of A, term 3", or for a program "B >
+ * C ask, term 3".  For an EVENT_SEND, also appends its votes and the term that it requests. */
 static void describe_message(const struct event *event, struct text *out) {
     const bool send = event->kind == EVENT_SEND, heartbeat = event->message == MESSAGE_HEARTBEAT;
     if (send && event->copy_of != 0)
@@ -57,7 +56,7 @@ static void describe_message(const struct event *event, struct text *out) {
         text_addf(out, ", needs term %u", event->needed_term);
 }
 
-/* Writes that a message arrived and was ignored, or was lost on its way, and why. */
+/* Appends why a message was ignored or lost. */
 static void describe_drop(const struct event *event, struct text *out) {
     if (drop_table[event->drop_reason].arrived) {
         const char *whose =
@@ -72,11 +71,11 @@ static void describe_drop(const struct event *event, struct text *out) {
     text_addf(out, ": %s", drop_table[event->drop_reason].description);
 }
 
-/* Writes the reason for a change of role.  The usual words name the checks that were passed, so
- * if a broken rule skips one of them, this says so instead. */
+/* Appends the reason for a role change.  The standard text lists the checks that passed, so it is
+ * replaced if a broken rule skips one of them. */
 static void describe_reason(enum reason reason, struct rule_set broken, struct text *out) {
-    /* The three checks of a heartbeat that has returned, each true unless it is switched off:
-     * the lease counts from its sending, it has a quorum's votes, and it is of the node's term. */
+    /* The three checks of a returned heartbeat, each true unless disabled: the lease counts from
+     * the send time, a quorum has voted, and the term is the node's own. */
     const bool in_time = !rule_is_broken(broken, RULE_LEASE_FROM_SEND);
     const bool quorum = !rule_is_broken(broken, RULE_REPLY_QUORUM);
     const bool term = !rule_is_broken(broken, RULE_REPLY_TERM);
@@ -101,13 +100,12 @@ static void describe_reason(enum reason reason, struct rule_set broken, struct t
     }
 }
 
-/* Does this EVENT_ROLE say only that the node was polled in vain? */
+/* Returns true if this EVENT_ROLE only records a failed poll. */
 static bool is_no_response(const struct event *event) {
     return text_equal(event->role_name, ROLE_NAME_UNKNOWN);
 }
 
-/* Writes a node's new role and term, with the reason.  A program, which has a role_name, is
- * quoted in its own words. */
+/* Appends a node's new role and term, with the reason.  A program's role_name is used verbatim. */
 static void describe_role(const struct event *event, struct rule_set broken, struct text *out) {
     static const char *const becomes[] = { [ROLE_FOLLOWER] = "is a follower again",
                                            [ROLE_CANDIDATE] = "requests votes",
@@ -134,12 +132,12 @@ static void describe_role(const struct event *event, struct rule_set broken, str
         text_addf(out, ": %s", event->explanation);
 }
 
-/* Writes that a node starts, with the term and vote that it recalls.  A node that had voted
- * waits before it votes for another, unless a broken rule leaves that wait out. */
+/* Appends that a node starts, with its persisted term and vote.  A node that had voted waits before
+ * it votes for another, unless that rule is broken. */
 static void describe_start(const struct event *event, struct text *out) {
     text_addf(out, "%s %s", node_name(event->node), event->revived ? "is revived" : "starts");
     term_describe(", ", event->term, out);
-    /* voted_for means something only together with a term. */
+    /* voted_for is valid only together with a term. */
     if (event->term == TERM_NONE || event->voted_for == NODE_NONE)
         return;
 
@@ -152,7 +150,7 @@ static void describe_start(const struct event *event, struct text *out) {
     }
 }
 
-/* Writes a vote and how long it is valid.  A broken rule can make it expire at once. */
+/* Appends a vote and how long it is valid.  A broken rule can make it expire immediately. */
 static void describe_vote(const struct event *event, struct text *out) {
     text_addf(out, "%s votes for %s in term %u", node_name(event->node),
               event->leader == event->node ? "itself" : node_name(event->leader), event->term);
@@ -165,8 +163,8 @@ static void describe_vote(const struct event *event, struct text *out) {
     }
 }
 
-/* Writes a lease: how long it runs and, in the built-in election, whose votes it rests on.  A
- * program that reports no lease leads without an end. */
+/* Appends a lease's duration and, in the built-in election, its voters.  A program that reports no
+ * lease leads indefinitely. */
 static void describe_lease(const struct event *event, struct text *out) {
     const char *node = node_name(event->node);
     const struct short_text left = short_time(time_minus(event->lease_until_us, event->t_us));
@@ -185,7 +183,7 @@ static void describe_lease(const struct event *event, struct text *out) {
     }
 }
 
-/* Writes whom a node takes for the voters. */
+/* Appends the node's view of the voters. */
 static void describe_voters(const struct event *event, struct text *out) {
     if (set_is_empty(event->voters)) {
         text_addf(out, "%s does not say who votes", node_name(event->node));
@@ -311,7 +309,7 @@ void event_describe(const struct event *event, const struct elect_config *elect,
     UNREACHABLE();
 }
 
-/* ---- more about a message ---- */
+/* ---- message details ---- */
 
 void event_add_body(const struct event *send, struct text *out) {
     enum { FIELDS_MAX = 3, FIELD_BYTES_MAX = 16 };
@@ -326,7 +324,7 @@ void event_add_body(const struct event *send, struct text *out) {
         if (json_length(field.name) > FIELD_BYTES_MAX || json_length(field.value) > FIELD_BYTES_MAX)
             continue;
 
-        /* The name is shown as it is written, but without its quotes. */
+        /* Strip the quotes from the name. */
         text_addf(out, ", %.*s ", (int)json_length(field.name) - 2, field.name + 1);
         json_copy_raw(field.value, out);
         count++;
@@ -357,9 +355,9 @@ void event_describe_broadcast(const struct event *send, struct node_set receiver
               send->message == MESSAGE_PRE_VOTE ? "a pre-vote" : "its last heartbeat");
 }
 
-/* ---- what a node says ---- */
+/* ---- announcements ---- */
 
-/* Returns why a node of the built-in election becomes a follower, as it would say that itself. */
+/* Returns why a node of the built-in election becomes a follower, in the first person. */
 static const char *first_person_reason(enum reason reason) {
     switch (reason) {
     case REASON_LEASE_EXPIRED:
@@ -377,14 +375,14 @@ static const char *first_person_reason(enum reason reason) {
     }
 }
 
-/* Does this role make a sentence, as "a witness" and "syncing" do, but "error" does not? */
+/* Returns true if "I am ROLE" is grammatical, as for "a witness" and "syncing", but not "error". */
 static bool can_follow_i_am(const char *role) {
     const size_t length = strlen(role);
     return role_article(role)[0] != '\0' || (length > 3 && text_equal(role + length - 3, "ing"));
 }
 
-/* Appends what a node says about the new role in `event`.  A new leader says
- * nothing yet: it speaks when it gets its lease. */
+/* Appends a node's announcement of its new role.  A new leader announces itself only when it gets
+ * its lease. */
 static void quote_role(const struct event *event, const struct state *before, struct text *out) {
     const bool led = before->node[event->node].has_led;
     const char *giving_up = led ? "I am no longer the leader" : "I give up";
@@ -392,8 +390,7 @@ static void quote_role(const struct event *event, const struct state *before, st
         giving_up = "I am no longer a primary";
     if (event->role == ROLE_LEADER)
         return;
-    /* The built-in election gives a reason in `reason`, and becomes a follower only by giving up.
-     */
+    /* The built-in election supplies a reason, and becomes a follower only by giving up. */
     if (!before->subject->reports_roles) {
         if (event->role == ROLE_CANDIDATE)
             text_addf(out, "I request your votes in term %" PRIu32 ".", event->term);
@@ -402,7 +399,7 @@ static void quote_role(const struct event *event, const struct state *before, st
         return;
     }
 
-    /* A program has words of its own. */
+    /* A program supplies its own role name and explanation. */
     const bool follower = text_equal(event->role_name, "follower");
     if (led || follower)
         text_add(out, giving_up);
@@ -414,7 +411,7 @@ static void quote_role(const struct event *event, const struct state *before, st
     text_addf(out, "%s%s.", event->explanation[0] != '\0' ? ": " : "", event->explanation);
 }
 
-/* Is this lease the node's first as the leader, or its first by the votes of a new term? */
+/* Returns true if this is the node's first lease as leader, or its first in a new term. */
 static bool is_newly_elected(const struct state *before, const struct event *lease) {
     const struct state_node *node = &before->node[lease->node];
     return !node->has_led || (before->subject->has_vote_timeout && node->lease_term != lease->term);

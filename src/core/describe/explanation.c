@@ -1,4 +1,4 @@
-/* The kinds of line in an answer, and its plain and short forms. */
+/* The kinds of line in an explanation, and its simplified and short forms. */
 #include "core/describe/explanation.h"
 
 #include <string.h>
@@ -9,8 +9,7 @@
 const struct explanation_kind_info explanation_kind_info[] = { EXPLANATION_KINDS(X) };
 #undef X
 
-/* Returns the text of a line.  Of a guard that is only its facts, which follow the condition and
- * are a sentence by themselves. */
+/* Returns the text of a line; for a guard, only the facts after the condition. */
 static const char *facts_of(const struct explanation_line *line) {
     const char *colon = strstr(line->text, ": ");
     const bool is_guard = line->kind == EXPLANATION_HELD || line->kind == EXPLANATION_FAILED;

@@ -1,5 +1,5 @@
-/* Why an event happened.  The decisions of the built-in election are in decision.c; here are
- * commands, the network, the lives of nodes, verdicts, and the events of programs. */
+/* Explains commands, network events, node starts and stops, verdicts, and the events of programs.
+ * The decisions of the built-in election are in decision.c. */
 #include "core/describe/explanation_event.h"
 
 #include <stdlib.h>
@@ -27,12 +27,11 @@
 #include "core/trace/subject.h"
 #include "core/trace/term.h"
 
-/* The lines of an answer that need no numbers; any may be NULL. */
+/* The constant lines of an explanation; any may be NULL. */
 struct fixed_lines {
     const char *rule, *consequence, *what_if, *reference;
 };
 
-/* Adds those of the fixed lines that are not NULL. */
 static void describe_fixed(const struct fixed_lines *lines, struct explanation *out) {
     if (lines->rule != NULL)
         explanation_add(out, EXPLANATION_RULE, "%s", lines->rule);
@@ -46,7 +45,7 @@ static void describe_fixed(const struct fixed_lines *lines, struct explanation *
 
 /* ---- commands -------------------------------------------------------------------------------- */
 
-/* Replaces the help text of commands where that also describes their other forms. */
+/* Overrides the help text of commands whose help also covers other forms. */
 static const char *const effects[COMMAND_COUNT] = {
     [COMMAND_KILL] = "the node stops at once, as in a power loss",
     [COMMAND_PAUSE] = "a paused node does nothing until it resumes",
@@ -77,8 +76,7 @@ static const struct fixed_lines by_command[COMMAND_COUNT] = {
                        .what_if = "without it, only a group with a quorum can have a leader" },
 };
 
-/* Adds what a partition means for the nodes on one side: whether they are a quorum and can
- * elect. */
+/* Adds whether one side of a partition is a quorum and can elect a leader. */
 static void describe_side(const struct state *state, struct node_set side,
                           struct explanation *out) {
     if (set_is_empty(side))
@@ -101,8 +99,8 @@ static void describe_side(const struct state *state, struct node_set side,
                            state_quorum_size(state), forecast);
 }
 
-/* Explains a command: what it does and how to undo it; for a partition or isolation the outlook
- * of each side; for a drift whether it is within rho. */
+/* Explains a command: what it does and how to undo it.  Adds the effect on each side for a
+ * partition or isolation, and whether a drift is within the allowed bound. */
 static void explain_command(const struct state *state, const struct command *command,
                             struct explanation *out) {
     const enum command_shape shape = command_info_of(command)->shape;
@@ -112,7 +110,7 @@ static void explain_command(const struct state *state, const struct command *com
     describe_fixed(&by_command[command->kind], out);
     if (command_has(command, CUTS_LINKS))
         explanation_add_what_if(out, "`heal` (the key h) restores all links");
-    /* These are the faults of messages: delay, loss and the like. */
+    /* Message faults: delay, loss and the like. */
     if (shape == SHAPE_DURATION || shape == SHAPE_PERCENT)
         explanation_add_what_if(out, "`%s 0` turns it off", word);
 
@@ -150,8 +148,7 @@ static void explain_command(const struct state *state, const struct command *com
 
 /* ---- the network, and rule 7 ----------------------------------------------------------------- */
 
-/* Explains a message that the network lost: why, how to prevent that, and what the node that
- * waits for the hop does now. */
+/* Explains a lost message: the cause, how to prevent it, and what the waiting node does next. */
 static void explain_loss(const struct state *state, const struct explanation_query *query,
                          struct explanation *out) {
     const struct event *event = query->event;
@@ -176,7 +173,7 @@ static void explain_loss(const struct state *state, const struct explanation_que
                               to);
         explanation_add_what_if(out, "a receiver that is not paused empties its queue");
         break;
-    /* Any other loss is by the fault `loss`. */
+    /* Any other loss is due to the fault `loss`. */
     default:
         explanation_add_guard(out, false,
                               "delivered: the message was lost at random on the link from %s to %s",
@@ -246,8 +243,8 @@ static void explain_skip(const struct state *state, const struct explanation_que
         out, "without skipping, one silent node would stop every message (--break hop-skip)");
 }
 
-/* Explains a SEND, DELIVER or DROP.  Losses, duplicates, acknowledgements and repeated attempts
- * belong to the network and rule 7; all others follow from a decision of the election. */
+/* Explains a SEND, DELIVER or DROP.  Losses, duplicates, acknowledgements and retries belong to the
+ * network and rule 7; all others follow from a decision of the election. */
 static void explain_message(const struct state *state, const struct explanation_query *query,
                             struct explanation *out) {
     static const struct fixed_lines duplicate = {
@@ -261,9 +258,9 @@ static void explain_message(const struct state *state, const struct explanation_
     const bool sends = event->kind == EVENT_SEND, drops = event->kind == EVENT_DROP;
     const bool skipped = query->cause != NULL && query->cause->kind == EVENT_SKIP;
 
-    /* The drops first.  SUPERSEDED: a newer message replaced one that still waited for its
-     * acknowledgement.  UNANSWERED: every node up to the origin was tried in vain.  An
-     * acknowledgement that is dropped here is no decision of the election either. */
+    /* Handle drops first.  SUPERSEDED: a newer message replaced an unacknowledged one.  UNANSWERED:
+     * no node up to the origin responded.  A dropped acknowledgement is not a decision of the
+     * election either. */
     if (drops && !drop_table[event->drop_reason].arrived) {
         explain_loss(state, query, out);
     } else if (drops && event->drop_reason == DROP_SUPERSEDED) {
@@ -291,8 +288,8 @@ static void explain_message(const struct state *state, const struct explanation_
         explanation_add_what_if(out, "without it %s would skip %s after %s", to, from,
                                 timeout.data);
     } else if (sends && (event->reason == REASON_HOP_TIMEOUT || skipped)) {
-        /* The next attempt after a skip.  The SEND says so itself (REASON_HOP_TIMEOUT), but only
-         * the SKIP, if it is known, names the silent node. */
+        /* A retry after a skip.  The SEND has that as its reason, but only the SKIP, if known,
+         * names the silent node. */
         const char *silent = skipped ? node_name(query->cause->skipped) : "the node before";
         explanation_add_rule(PROTOCOL_HOP, out);
         explanation_add_guard(
@@ -367,15 +364,15 @@ static const struct fixed_lines by_kind[EVENT_COUNT] = {
                        .reference = "ringleader list events" },
 };
 
-/* Explains a node's start.  event->leader is whom it had last voted for: if anybody, it has
- * forgotten when its vote expires and must wait a whole P before it votes for another. */
+/* Explains a node's start.  event->leader is its last vote; if there is one, the node has forgotten
+ * when it expires, and must wait a whole vote timeout before voting for another node. */
 static void explain_start(const struct state *state, const struct event *event,
                           struct explanation *out) {
     explanation_add_rule(PROTOCOL_START, out);
     if (event->leader == NODE_NONE) {
         explanation_add_guard(out, true, "no vote on stable storage: %s has never voted",
                               node_name(event->node));
-        /* Its term has fallen, so it has lost what it had stored. */
+        /* The term has decreased, so the node has lost its stable storage. */
         if (state->node[event->node].term > event->term)
             (void)explanation_add_if_broken(state, RULE_STABLE_STORAGE, out);
 
@@ -404,12 +401,12 @@ static void explain_start(const struct state *state, const struct event *event,
              "vote (--break wait-after-revive shows it)");
 }
 
-/* Explains an event of the active list, the membership that `quorum active` counts by: whether
- * it has changed, the quorum now, and why pending changes must wait. */
+/* Explains a membership event under `quorum active`: whether the membership has changed, the
+ * resulting quorum, and why pending changes must wait. */
 static void explain_membership(const struct state *state, const struct event *event,
                                struct explanation *out) {
     const struct elect_config *elect = &state->elect;
-    /* Each change of the list raises its version; `state` has the one before the event. */
+    /* Each change raises the version; `state` has the version before the event. */
     const bool changed = event->membership_version != state->version;
     explanation_add_guard(
         out, changed,
@@ -442,7 +439,7 @@ static void explain_membership(const struct state *state, const struct event *ev
     (void)explanation_add_if_broken(state, RULE_MEMBERSHIP_DELAY, out);
 }
 
-/* Explains a violation: what the property demands, and settings of the run that allow it. */
+/* Explains a violation: what the property requires, and which settings allow the violation. */
 static void explain_violation(const struct state *state, const struct event *event,
                               struct explanation *out) {
     const enum property property = (enum property)event->property;
@@ -459,7 +456,7 @@ static void explain_violation(const struct state *state, const struct event *eve
                         "the timers of this run let a lease outlast the votes that it rests on");
 }
 
-/* A trace may come from anywhere: does this ring have the nodes that the event is about? */
+/* Returns true if the event's nodes exist.  Traces are untrusted. */
 static bool has_nodes(const struct state *state, const struct event *event) {
     const uint8_t nodes = state->elect.nodes;
     switch (event->kind) {
@@ -483,8 +480,8 @@ static bool has_nodes(const struct state *state, const struct event *event) {
     }
 }
 
-/* Explains any event of the built-in election: the fixed lines of its kind, then those with
- * numbers. */
+/* Explains any event of the built-in election: the constant lines of its kind, then the computed
+ * ones. */
 static void explain_election(const struct state *state, const struct explanation_query *query,
                              struct explanation *out) {
     const struct event *event = query->event;
@@ -495,8 +492,7 @@ static void explain_election(const struct state *state, const struct explanation
         return;
     }
 
-    /* An event about the whole ring has no node; then node_state is not used.  lease_us is how
-     * long its lease still runs. */
+    /* node_state is unused for cluster-wide events.  lease_us is the node's remaining lease. */
     const struct state_node *node_state = &state->node[event->node < NODES_MAX ? event->node : 0];
     const int64_t lease_us = time_minus(node_state->lease_until_us, event->t_us);
     describe_fixed(&by_kind[event->kind], out);
@@ -562,8 +558,8 @@ static void explain_election(const struct state *state, const struct explanation
                      "refused and does no harm");
         break;
     default:
-        /* A kind with a fixed rule is explained already; the rest are decisions, or the effect
-         * of a changed clock. */
+        /* A kind with a constant rule is explained already; the rest are decisions, or the effect
+         * of a clock change. */
         if (by_kind[event->kind].rule != NULL)
             break;
         if (event->reason != REASON_CLOCK_RATE_CHANGED) {
@@ -582,8 +578,8 @@ static void explain_election(const struct state *state, const struct explanation
     }
 }
 
-/* Marks the lines that the first answer leaves out: the rule, the what-ifs, the sources, and the
- * guards that did not decide.  If no guard is known to have decided, all of them stay. */
+/* Marks the lines that the simplified form omits: the rule, the what-ifs, the references, and the
+ * guards that did not decide.  If no guard is known to have decided, all guards remain. */
 static void mark_details(struct explanation *out) {
     bool has_decisive = false;
     for (const struct explanation_line *line = out->line; line < out->line + out->count; line++)
@@ -599,7 +595,7 @@ static void mark_details(struct explanation *out) {
 
 /* ---- programs -------------------------------------------------------------------------------- */
 
-/* Says what a node was doing when a leader was due. */
+/* Describes what a node was doing when a leader was due. */
 static void describe_node_status(const struct state *state, uint8_t node, struct explanation *out) {
     const struct state_node *self = &state->node[node];
     struct text text = text_local(EXPLANATION_TEXT_BYTES);
@@ -623,8 +619,8 @@ static void describe_node_status(const struct state *state, uint8_t node, struct
     explanation_add_fact(out, "node", "%s %s", node_name(node), text.data);
 }
 
-/* Explains a violation of L1 (recovery) where the rules are unknown.  No event causes it, so this
- * tells who could have elected, and how far each node has got. */
+/* Explains a recovery violation when the rules are unknown.  No event causes it, so this lists the
+ * nodes that could have elected a leader, and the status of each node. */
 static void explain_recovery(const struct state *state, struct explanation *out) {
     explanation_add_fact(out, "voters", "%s", compact_names(state_voters(state)).data);
     explanation_add_fact(out, "network", "%s are running and connected",
@@ -636,7 +632,7 @@ static void explain_recovery(const struct state *state, struct explanation *out)
                            "they had the time of --recover to settle on one leader, and did not");
 }
 
-/* Does the command heal a link that is held? */
+/* Returns true if the command heals a held link. */
 static bool releases_messages(const struct cuts *before, const struct command *command) {
     struct cuts after = *before;
     (void)cuts_apply(&after, command);
@@ -649,8 +645,8 @@ static bool releases_messages(const struct cuts *before, const struct command *c
     return false;
 }
 
-/* Adds what the trace shows where the rules are unknown: the input that the node responded to, and
- * the body of the message. */
+/* Explains an event when the rules are unknown: adds the input that the node responded to, and the
+ * message body. */
 static void explain_from_reports(const struct state *state, const struct explanation_query *query,
                                  struct explanation *out) {
     const struct event *event = query->event, *cause = query->cause, *sent = query->sent;
@@ -658,9 +654,9 @@ static void explain_from_reports(const struct state *state, const struct explana
     if (event->kind == EVENT_VIOLATION && event->property == PROPERTY_RECOVERY)
         explain_recovery(state, out);
 
-    /* What the program responded to; an arrival is itself such an input.  An ALARM is a program
-     * being woken at the time that it had asked for. */
-    /* In real time that is only the last input, and the answer may belong to an earlier one. */
+    /* Add the program's input, unless the event is itself a delivery.  An ALARM is the program's
+     * own timer. */
+    /* In real time this is only the last input; the response may belong to an earlier one. */
     const char *label = state->responds_synchronously ? "answers" : "last got";
     if (!arrives && cause != NULL && cause->kind == EVENT_ALARM)
         explanation_add_fact(out, label, "its own timer");
@@ -712,7 +708,7 @@ void explanation_for_event(const struct state *before, const struct explanation_
     if (violation && event->cause_seq > 0)
         explanation_add_effect(out, "the cause is event %u of the trace", event->cause_seq);
 
-    /* Rules that are switched off and may have to do with it, unless they are named already. */
+    /* Mention the broken rules that may be related, unless they are named already. */
     for (unsigned i = 0; i < RULE_COUNT; i++) {
         const enum rule rule = (enum rule)i;
         const bool related = violation || (out->rule >= 0 && rule_table[rule].number == out->rule);

@@ -1,4 +1,4 @@
-/* The cause of the latest failover, and why its winner won. */
+/* Explains the cause of the latest failover, and why the new leader won. */
 #include "core/describe/explanation_failover.h"
 
 #include <stddef.h>
@@ -23,7 +23,7 @@ static int find_election(const struct incident *incident, int end) {
     return at;
 }
 
-/* Returns the main fault between that election and step `end`, or NULL. */
+/* Returns the main fault between the preceding election and step `end`, or NULL. */
 static const struct incident_step *find_fault(const struct incident *incident, int end) {
     const int from = find_election(incident, end) + 1;
     const struct incident_step *steps = incident->steps + from;

@@ -1,4 +1,4 @@
-/* The lines of an answer, and the phrases that go into them. */
+/* Builds the lines of an explanation, and formats phrases. */
 #include "core/describe/explanation_lines.h"
 
 #include <stdarg.h>

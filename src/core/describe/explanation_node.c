@@ -1,4 +1,4 @@
-/* Why a node leads, or what it still lacks. */
+/* Explains why a node leads, or why it does not. */
 #include "core/describe/explanation_node.h"
 
 #include <stddef.h>
@@ -44,7 +44,7 @@ static void guard_free(const struct state *state, uint8_t node, int64_t now_us,
                           decision_free_guard(state, node, now_us, is_free).data);
 }
 
-/* Explains a node that is down or has not started: what it has stored, and what a revival would
+/* Explains a node that is down or has not started: what it has stored, and what reviving it would
  * do. */
 static void explain_down(const struct state *state, uint8_t node, int64_t now_us,
                          struct explanation *out) {
@@ -74,8 +74,7 @@ static void explain_down(const struct state *state, uint8_t node, int64_t now_us
             name, short_time(state->elect.timers.vote_timeout_us).data);
 }
 
-/* Explains a paused node.  Its clock runs on, so it may still hold a lease, or have lost it
- * unawares. */
+/* Explains a paused node.  Its clock keeps running, so its lease may expire unnoticed. */
 static void explain_paused(const struct state *state, uint8_t node, int64_t now_us,
                            struct explanation *out) {
     const struct state_node *node_state = &state->node[node];
@@ -103,8 +102,8 @@ static void explain_paused(const struct state *state, uint8_t node, int64_t now_
         name);
 }
 
-/* Explains a node that calls itself leader: on whose votes its lease rests, or that it has run
- * out. */
+/* Explains a node in the leader role: whose votes granted its lease, or that the lease has
+ * expired. */
 static void explain_leader(const struct state *state, uint8_t node, int64_t now_us,
                            struct explanation *out) {
     const struct state_node *node_state = &state->node[node];
@@ -143,16 +142,15 @@ static void explain_leader(const struct state *state, uint8_t node, int64_t now_
                             short_time(left_us).data);
 }
 
-/* Explains a candidate: it has won the pre-vote and collects votes, and gives up if it has no
- * lease after the length of one. */
+/* Explains a candidate: it has won the pre-vote and collects votes, and gives up after one lease
+ * duration. */
 static void explain_candidate(const struct state *state, uint8_t node, int64_t now_us,
                               struct explanation *out) {
     const struct state_node *node_state = &state->node[node];
     /* The nodes that have voted for it in its term, itself included. */
     const struct node_set votes = state_votes_for(state, node);
     const int64_t until_us = time_plus(node_state->changed_us, state->elect.timers.lease_us);
-    /* Between its event of becoming leader and that of its lease, a node still counts as a
-     * candidate. */
+    /* Between its role event and its first lease, a new leader still counts as a candidate. */
     if (state_lease_pending(state, node)) {
         explanation_add_summary(out, "%s does not lead yet: its lease comes with this very step",
                                 node_name(node));
@@ -178,7 +176,7 @@ static void explain_candidate(const struct state *state, uint8_t node, int64_t n
 static void explain_pre_candidate(const struct state *state, uint8_t node, int64_t now_us,
                                   struct explanation *out) {
     const struct state_node *node_state = &state->node[node];
-    /* The best candidate in reach is the lowest number.  With the rule `pre-vote-quorum` broken,
+    /* The best reachable candidate has the lowest number.  With the rule `pre-vote-quorum` broken,
      * a pre-vote wins without a quorum. */
     const uint8_t best =
         set_first(set_intersect(state_component(state, node), state_running(state)));
@@ -200,7 +198,7 @@ static void explain_pre_candidate(const struct state *state, uint8_t node, int64
             "starts its own",
             node_name(best));
 
-    /* It asks directly if an earlier try round the ring has brought no leader. */
+    /* The node asks directly if an earlier attempt round the ring elected no leader. */
     explanation_add_what_if(
         out, "%s %s tries again in %s%s",
         can_win ? "unless the pre-vote succeeds," : "the pre-vote cannot find a quorum, so",
@@ -208,8 +206,8 @@ static void explain_pre_candidate(const struct state *state, uint8_t node, int64
         state_pre_votes_directly(state, node) ? ", with direct messages" : "");
 }
 
-/* Explains a follower by the first reason that keeps it from seeking election: a vote for the
- * leader, no quorum in reach, another vote, or that it is not its turn yet. */
+/* Explains a follower by the first reason why it does not start an election: a vote for the leader,
+ * no reachable quorum, another vote, or waiting for its turn. */
 static void explain_follower(const struct state *state, uint8_t node, int64_t now_us,
                              struct explanation *out) {
     const struct state_node *node_state = &state->node[node];
@@ -218,7 +216,6 @@ static void explain_follower(const struct state *state, uint8_t node, int64_t no
     const struct short_text left = short_time(time_minus(node_state->vote_until_us, now_us));
     const bool bound = now_us < node_state->vote_until_us,
                reach = state_reaches_quorum(state, node);
-    /* How long until it sends a pre-vote, if nothing happens before. */
     const int64_t pre_vote_in_us = time_minus(state_next_pre_vote_us(state, node), now_us);
 
     struct phrase reason = phrase_format("is about to start a pre-vote");
@@ -237,11 +234,11 @@ static void explain_follower(const struct state *state, uint8_t node, int64_t no
     else if (bound && node_state->voted_for == node)
         reason = phrase_format("its vote for itself is valid for another %s", left.data);
     else if (bound && node_state->voted_for == NODE_NONE)
-        /* It was revived, and has forgotten its vote. */
+        /* The node was revived, and has forgotten its vote. */
         reason = phrase_format("a vote from before it was killed may be valid for another %s",
                                left.data);
     else if (bound)
-        /* Bound to another that it does not follow: that is the wait after a revival. */
+        /* Bound to a node that it does not follow: this is the wait after a revival. */
         reason =
             phrase_format("its vote for %s, from before it was killed, may be valid for another %s",
                           node_name(node_state->voted_for), left.data);
@@ -294,8 +291,8 @@ static void (*const explain[STATUS_COUNT])(const struct state *, uint8_t, int64_
 
 /* ---- programs -------------------------------------------------------------------------------- */
 
-/* Adds who votes and what part the node has, where not all are alike, and whom the node itself
- * counts if that differs. */
+/* Adds the voters and the node's part in elections, unless all nodes are alike, and the node's own
+ * list of voters if that differs. */
 static void add_voters(const struct state *state, uint8_t node, struct explanation *out) {
     const struct node_set voters = state_voters(state),
                           local_voters = state->voters.view[node].voters;
@@ -317,12 +314,9 @@ static void add_voters(const struct state *state, uint8_t node, struct explanati
 static void explain_from_reports(const struct view *view, uint8_t node, int64_t now_us,
                                  struct explanation *out) {
     const struct state *state = view->state;
-    /* The program's last words on its role, its reason, what it stored and its error, with their
-     * times; "" or TIME_PAST if it has given none. */
     const struct view_report *report = &view->reported[node];
     const struct state_node *node_state = &state->node[node];
-    /* Whom it follows, other than itself.  The status is "follows" unless the switch finds
-     * another; node_name() accepts NODE_NONE. */
+    /* The status is "follows" unless the switch overrides it.  node_name() accepts NODE_NONE. */
     const uint8_t leader = node_state->follows == node ? NODE_NONE : node_state->follows;
     const char *status = text_temp("follows %s", node_name(leader));
 
@@ -356,7 +350,7 @@ static void explain_from_reports(const struct view *view, uint8_t node, int64_t 
         return;
 
     if (report->role[0] != '\0')
-        /* The role is in the program's own word, and ended when the node went down. */
+        /* The reported role ended when the node went down. */
         explanation_add_fact(
             out, "role", "%s %s %s", report->role, node_state->live ? "since" : "until",
             compact_timestamp(node_state->live ? report->role_since_us : node_state->changed_us)
@@ -395,7 +389,6 @@ static void explain_from_reports(const struct view *view, uint8_t node, int64_t 
                              compact_ago(time_minus(now_us, report->error_us)).data);
 }
 
-/* Explains a node of the built-in election, by its status. */
 static void explain_election_node(const struct view *view, uint8_t node, int64_t now_us,
                                   struct explanation *out) {
     explain[state_status(view->state, node, now_us)](view->state, node, now_us, out);

@@ -1,9 +1,9 @@
-/* The story of the last incident: the effects of its causes, and when it is over.
+/* Tracks the effects of an incident's causes, and detects its end.
  *
  * An incident begins with a cause (incident_causes.c), such as a kill or a partition.  Its effects
- * follow as further steps: a heartbeat is lost, a lease expires, a node requests votes.  What only
- * programs do is in incident_programs.c.  The incident is `is_over` once one node leads steadily,
- * and the next step then begins a new story.
+ * follow as further steps: a heartbeat is lost, a lease expires, a node requests votes.  Steps
+ * specific to programs are in incident_programs.c.  The incident is over once one node leads
+ * steadily, and the next step then begins a new incident.
  *
  * `before` is the state before the current event.
  */
@@ -63,7 +63,7 @@ struct incident incident_condense(const struct incident *self, int rows, int sel
         if (!is_retained[i])
             continue;
 
-        /* A split brain without a row of its own is told with the second leader. */
+        /* If the split-brain step was dropped, the second leader's step reports it. */
         struct incident_step step = self->steps[i];
         if (hides_split && step.kind == INCIDENT_LEAD && step.competing_leader != NODE_NONE) {
             step.kind = INCIDENT_SECOND_LEADER;
@@ -90,7 +90,7 @@ static void extend(struct incident *self, const struct state *state, int kind, u
     }
 }
 
-/* Makes a step that time alone has caused rest on the event that had set that time. */
+/* Makes `event`, which set the timer, the only evidence for a timeout step. */
 static void set_sole_evidence(struct incident_step *step, uint64_t event) {
     step->evidence_count = 0;
     incident_step_add_evidence(step, event);
@@ -98,8 +98,8 @@ static void set_sole_evidence(struct incident_step *step, uint64_t event) {
 
 /* ---- the built-in election ---- */
 
-/* Adds that the node's lease ended at t_us, once for each lease that the story has told of.  While
- * another node leads, that begins no new incident. */
+/* Adds a step for a lease expiring at `t_us`, once per reported lease.  This begins no new incident
+ * while another node leads. */
 static void add_lease_expiry(struct incident *self, const struct state *state, uint8_t node,
                              int64_t t_us) {
     const uint32_t term = state->node[node].lease_term;
@@ -119,17 +119,17 @@ static void add_lease_expiry(struct incident *self, const struct state *state, u
         set_sole_evidence(step, self->node[node].lease_event);
 }
 
-/* Adds a step if the dropped message is an acting leader's heartbeat that has not reached a
- * majority, or will not.  One such loss need not do harm, so outside an incident it is only kept
- * in early_loss, until the next lease clears it. */
+/* Adds a step if the dropped message is an active leader's heartbeat that has not reached a
+ * majority, or will not.  A single loss may be harmless, so outside an incident it is only saved in
+ * early_loss, until the next lease clears it. */
 static void on_heartbeat_drop(struct incident *self, const struct state *before,
                               const struct event *event) {
     const uint8_t leader = event->origin;
     if (!state_is_leader(before, leader, event->t_us) || before->node[leader].paused)
         return;
 
-    /* The leader itself found too few votes or answers.  Any other drop counts only if the
-     * heartbeat was lost on its way (not `arrived`) and the leader is cut off from a quorum. */
+    /* Either the leader found too few votes or replies, or the heartbeat was lost in transit while
+     * the leader cannot reach a quorum. */
     const bool failed =
         event->drop_reason == DROP_NO_QUORUM || event->drop_reason == DROP_UNANSWERED;
     if (!failed && (drop_table[event->drop_reason].arrived || state_reaches_quorum(before, leader)))
@@ -152,8 +152,8 @@ static void on_heartbeat_drop(struct incident *self, const struct state *before,
         incident_add_step(self, before, kind, event->t_us, leader);
 }
 
-/* Does it matter how the node's attempts to become the leader go?  Not while it has a leader, and
- * not in the minority while another side can elect one. */
+/* Returns true if the node's election attempts are worth reporting.  They are not if it has a
+ * leader, or is in the minority while another side can elect one. */
 static bool attempts_matter(const struct incident *self, const struct state *state, uint8_t node,
                             int64_t t_us) {
     if (self->is_over || state_reaches_leader(state, node, t_us))
@@ -161,8 +161,7 @@ static bool attempts_matter(const struct incident *self, const struct state *sta
     return state_reaches_quorum(state, node) || !state_is_quorum(state, state_connected(state));
 }
 
-/* Adds that a node starts a pre-vote.  Nodes that do so one after the other share a step, and a
- * node that tries again is only counted. */
+/* Adds a step for a pre-vote.  Consecutive pre-votes share a step, and retries are only counted. */
 static void on_pre_vote(struct incident *self, const struct state *before,
                         const struct event *event) {
     if (!attempts_matter(self, before, event->node, event->t_us))
@@ -179,8 +178,8 @@ static void on_pre_vote(struct incident *self, const struct state *before,
         incident_add_step(self, before, INCIDENT_PRE_VOTE, event->t_us, event->node);
 }
 
-/* Adds that a node refuses a pre-vote or a candidate's request for votes, if this message shows it.
- * It drops the first, and passes the second on without its vote. */
+/* Adds a step if the message shows a denial: a node denies a pre-vote by dropping it, and a vote
+ * request by forwarding it without its vote. */
 static void on_denial(struct incident *self, const struct state *before,
                       const struct event *event) {
     const bool is_drop = event->kind == EVENT_DROP;
@@ -203,9 +202,10 @@ static void on_denial(struct incident *self, const struct state *before,
     if (step.reason == BECAUSE_OF_VOTE)
         step.other = before->node[voter].voted_for;
     if (step.reason == BECAUSE_OF_VOTE && step.other == NODE_NONE)
-        step.reason = BECAUSE_UNKNOWN; /* it has forgotten for whom, or the trace is foreign */
+        /* The vote was forgotten, or the trace is from another tool. */
+        step.reason = BECAUSE_UNKNOWN;
 
-    /* That a pre-vote comes too late, when another node asks for votes already, delays nothing. */
+    /* A pre-vote that arrives after another node has requested votes delays nothing. */
     const bool is_overtaken = is_drop && step.other < before->elect.nodes &&
                               state_status(before, step.other, event->t_us) == STATUS_CANDIDATE;
     if (!is_overtaken)
@@ -231,10 +231,10 @@ static void on_role(struct incident *self, const struct state *before, const str
         extend(self, before, INCIDENT_REQUEST_VOTES, node);
         incident_add_or_repeat(self, before, INCIDENT_GIVE_UP, event->t_us, node);
     } else if (event->reason == REASON_LEASE_EXPIRED) {
-        /* Its own clock may end the lease before the cluster's does. */
+        /* The node's clock may expire the lease before the cluster's clock does. */
         if (state_is_leader(before, node, event->t_us))
             add_lease_expiry(self, before, node, event->t_us);
-        /* Let the lapse's range of events include this change of role. */
+        /* Include this role change in the expiry step's range of events. */
         struct incident_step *expiry =
             self->is_over ? NULL : incident_find_step(self, INCIDENT_LEASE_EXPIRED, node, true);
         if (expiry != NULL)
@@ -247,7 +247,7 @@ static void on_role(struct incident *self, const struct state *before, const str
 /* ---- leaders and followers ---- */
 
 /* Moves the step `lead` before the violations of the same instant.  A program reports its role
- * before its lease, so a term's second leader is found before it leads. */
+ * before its lease, so a second leader in a term is detected before it leads. */
 static void put_before_violations(struct incident *self, struct incident_step *lead) {
     for (; lead > self->steps + 1 && lead[-1].kind == INCIDENT_VIOLATION; lead--) {
         if (lead[-1].t_us != lead->t_us)
@@ -260,17 +260,17 @@ static void put_before_violations(struct incident *self, struct incident_step *l
     }
 }
 
-/* Adds that a node leads, if this is its first valid lease.  Programs can also be the leader
- * without one, and take a new one after a gap. */
+/* Adds a step for a node's first valid lease.  Programs can also claim to lead without a lease, and
+ * acquire a new one after a gap. */
 static void on_lease(struct incident *self, const struct state *before, const struct event *event) {
     const uint8_t node = event->node;
     struct incident_node *tracked = &self->node[node];
     const bool was_valid = state_is_leader(before, node, event->t_us);
-    /* A lease shows that an earlier lost heartbeat did no harm. */
+    /* A lease shows that an earlier lost heartbeat was harmless. */
     self->early_loss.repeat_count = 0;
     tracked->lease_event = before->events;
     tracked->has_led &= before->node[node].has_led;
-    /* A program may lead in a new term without having been anything else in between. */
+    /* A program may lead in a new term without changing its role in between. */
     if (before->subject->reports_roles)
         tracked->has_led &= before->node[node].lease_term == event->term;
     if (before->node[node].role != ROLE_LEADER)
@@ -296,7 +296,7 @@ static void on_lease(struct incident *self, const struct state *before, const st
     }
 }
 
-/* Do all nodes of a INCIDENT_FOLLOW still follow its leader? */
+/* Returns true if all nodes of a INCIDENT_FOLLOW step still follow its leader. */
 static bool still_follow(const struct incident_step *step, const struct state *state,
                          int64_t t_us) {
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
@@ -307,16 +307,17 @@ static bool still_follow(const struct incident_step *step, const struct state *s
     return true;
 }
 
-/* Adds that a node has found a leader that is new to it, by a VOTE of the built-in election or a
- * program's FOLLOW.  Nodes that find the same leader at nearly the same time share a step. */
+/* Adds a step for a node that follows a new leader (EVENT_VOTE in the built-in election,
+ * EVENT_FOLLOW for programs).  Nodes that follow the same leader at nearly the same time share a
+ * step. */
 static void on_follow(struct incident *self, const struct state *before,
                       const struct event *event) {
     const uint8_t leader = event->leader;
     if (self->is_over || leader == event->node || leader >= before->elect.nodes)
         return;
 
-    /* A program that names the same leader again says nothing new.  A vote counts as following
-     * only if it is for a node that leads already, and that the voter did not yet acknowledge. */
+    /* Ignore a program that repeats its leader.  A vote counts as following only if it is for an
+     * existing leader that the voter did not yet acknowledge. */
     if (event->kind == EVENT_FOLLOW && before->node[event->node].follows == leader)
         return;
     if (event->kind == EVENT_VOTE &&
@@ -364,8 +365,8 @@ static bool names_all(const struct incident_step *step, int kind, struct node_se
     return step->kind == kind && set_is_empty(set_minus(nodes, step->nodes));
 }
 
-/* Has the incident told of all these nodes in a step of this kind, since one of them last began to
- * lead? */
+/* Returns true if a step of this kind has named all `nodes` since one of them last became
+ * leader. */
 static bool has_step_for(const struct incident *self, enum incident_step_kind kind,
                          struct node_set nodes) {
     const struct incident_step *dropped = &self->dropped_leaders;
@@ -376,7 +377,7 @@ static bool has_step_for(const struct incident *self, enum incident_step_kind ki
         const struct incident_step *step = &self->steps[i];
         if (names_all(step, kind, nodes))
             return true;
-        /* Primaries come apart by a fault of the links, and not by an election. */
+        /* Primaries are split by link faults, not by elections. */
         if (kind == INCIDENT_PRIMARIES_SPLIT &&
             (step->kind == INCIDENT_HEAL || step->kind == INCIDENT_HEAL_SOME))
             return false;
@@ -387,7 +388,7 @@ static bool has_step_for(const struct incident *self, enum incident_step_kind ki
     return was_dropped;
 }
 
-/* Adds a step about several nodes that lead, which rests on their leases. */
+/* Adds a step about several leaders, with their leases as evidence. */
 static void add_leading(struct incident *self, const struct state *state,
                         enum incident_step_kind kind, struct node_set nodes, int64_t t_us) {
     struct incident_step *step = incident_add_step(self, state, kind, t_us, NODE_NONE);
@@ -399,9 +400,8 @@ static void add_leading(struct incident *self, const struct state *state,
     }
 }
 
-/* Adds that these nodes claim to lead at once since since_us, or that they are in a split brain,
- * unless the story says so already.  Roles that are polled cannot show a split brain, so there it
- * is up to the subject to tell of one. */
+/* Adds a step for concurrent leaders since `since_us`, or for a split brain, unless there is one
+ * already.  Polled roles cannot prove a split brain, so such subjects must report it themselves. */
 static void add_two_leaders(struct incident *self, const struct state *state,
                             struct node_set leaders, int64_t since_us, int64_t now_us) {
     const struct node_set split =
@@ -416,15 +416,15 @@ static void add_two_leaders(struct incident *self, const struct state *state,
     add_leading(self, state, kind, nodes, since_us);
 }
 
-/* Adds a violation as damage.  One of S2 (single leader) is told by naming the leaders instead,
- * and, if they only claim to lead, by saying that this has exceeded its limit. */
+/* Adds a violation as damage.  A single-leader violation is reported by naming the leaders instead;
+ * if they only claim to lead, a second step says that the overlap exceeded its limit. */
 static void on_violation(struct incident *self, const struct state *before,
                          const struct event *event) {
     const struct availability *availability = &before->availability;
     const struct node_set leaders = state_leaders(before, event->t_us);
     const uint8_t property = event->property;
 
-    /* N1 (program) has a step of its own, from the ERROR. */
+    /* A program's failure already has a step, from its EVENT_ERROR. */
     if (property == PROPERTY_NODE_PROTOCOL || property >= PROPERTY_COUNT)
         return;
 
@@ -441,11 +441,10 @@ static void on_violation(struct incident *self, const struct state *before,
     }
 }
 
-/* ---- what time alone does ---- */
+/* ---- timeouts ---- */
 
-/* Adds that the vote of `node` for a former leader has expired at t_us.  It is told once for each
- * leader and term, and only if it matters: the node is awake, has no leader, and is connected to a
- * quorum. */
+/* Adds a step for the expiry of a node's vote for a former leader.  It is added once per leader and
+ * term, and only if the node is awake, has no leader, and reaches a quorum. */
 static void add_vote_expiry(struct incident *self, const struct state *state, uint8_t node,
                             int64_t t_us) {
     const struct state_node *voter = &state->node[node];
@@ -469,9 +468,9 @@ static void add_vote_expiry(struct incident *self, const struct state *state, ui
     set_sole_evidence(step, self->node[node].vote_event);
 }
 
-/* Adds that no side has a quorum, if so, or that one will have as soon as the membership has caught
- * up; each only once until the next leader.  It waits for a hop after the last cause, because
- * further commands may belong to the same change. */
+/* Adds a step if no side has a quorum, or will have one only after a membership change; each at
+ * most once until the next leader.  Waits one hop after the last cause, because more commands may
+ * belong to the same change. */
 static void add_no_quorum(struct incident *self, const struct state *state, int64_t now_us) {
     if (now_us <= incident_last_cause_us(self, false) + state->elect.timers.hop_us)
         return;
@@ -488,17 +487,17 @@ static void add_no_quorum(struct incident *self, const struct state *state, int6
             return;
     }
 
-    /* It has been true since the last change, and is not dated by the end of the wait. */
+    /* Date the step at the last change, not at the end of the wait. */
     const int64_t since_us = time_max(self->change_us, self->steps[self->count - 1].t_us);
     set_sole_evidence(incident_add_step(self, state, kind, since_us, NODE_NONE),
                       self->change_event);
 }
 
-/* Adds who the voters are, if the nodes have changed that. */
+/* Adds a step if the set of voters has changed. */
 static void add_voters(struct incident *self, const struct state *state) {
     const struct node_set reported =
         set_is_empty(self->voters) ? set_all(state->elect.nodes) : self->voters;
-    /* Without a list the roles decide, and those have steps of their own. */
+    /* Without a list, the voters follow from the roles, which have their own steps. */
     if (set_is_empty(state->voters.list) || state->events == 0 ||
         set_equal(reported, state_voters(state)))
         return;
@@ -510,10 +509,10 @@ static void add_voters(struct incident *self, const struct state *state) {
     set_sole_evidence(step, state->events - 1);
 }
 
-/* Does this program lead steadily, so that the incident is over?  What it needs to lead is
- * unknown.  It is steady if all follow it, or if it has led for a while: some nodes may be cut
- * off, and not all report their leader.  It is not while it cannot commit or has not renewed its
- * lease, while a disk hangs, a node is on its way back, or its side has a candidate. */
+/* Returns true if a program leads steadily.  Its rules are unknown, so either all nodes must follow
+ * it, or it must have led for some time (nodes may be partitioned, or not report their leader).  It
+ * is not steady while it cannot commit or has not renewed its lease, a disk hangs, a node is
+ * restarting, or its side has a candidate. */
 static bool is_steady_program(struct incident *self, const struct state *state, uint8_t leader,
                               int64_t now_us) {
     enum { STEADY_HOPS = 100 };
@@ -533,16 +532,16 @@ static bool is_steady_program(struct incident *self, const struct state *state, 
             return false;
     }
 
-    /* In real time a cluster may take the time of a failover, P, to notice a fault.  So it must be
-     * ready and have no cut, and then P must pass, unless the last cause was before it was ready.
-     */
+    /* A real cluster may need a whole vote timeout to notice a fault.  So it must be ready and have
+     * no cut links, and the vote timeout must have passed, unless the last cause preceded
+     * readiness. */
     if (state->subject->runs_in_real_time) {
         return state_is_ready(state) && !state_needs_heal(state) &&
                (caused_us < state->ready_us ||
                 now_us >= time_plus(since_us, state->elect.timers.vote_timeout_us));
     }
 
-    /* That all still name the same leader says nothing before they can have noticed the cause. */
+    /* Agreement on the old leader means nothing until the nodes can have noticed the cause. */
     const bool has_noticed = incident_find_step(self, INCIDENT_LEAD, leader, true) != NULL ||
                              now_us >= time_plus(caused_us, state->elect.timers.vote_timeout_us);
     return (has_noticed && set_equal(side, awake) &&
@@ -550,15 +549,16 @@ static bool is_steady_program(struct incident *self, const struct state *state, 
            now_us >= time_plus(since_us, STEADY_HOPS * state->elect.timers.hop_us);
 }
 
-/* Does the only leader lead steadily, so that the incident is over?  It does if it has had a
- * majority since the last harm, and every node that can know it does.  With one-way cuts that
- * may never happen; then it is enough that it keeps leading for P. */
+/* Returns true if the sole leader leads steadily: it has had a majority since the last fault, and
+ * every node that it reaches acknowledges it.  With one-way cuts that may never happen, so leading
+ * for a vote timeout also suffices. */
 static bool is_steady(struct incident *self, const struct state *state, uint8_t leader,
                       int64_t now_us) {
     if (!state->subject->has_known_rules)
         return is_steady_program(self, state, leader, now_us);
 
-    /* When the heartbeat left that granted the lease, which runs on the leader's own clock. */
+    /* Compute when the heartbeat that granted the lease was sent.  The lease runs on the leader's
+     * clock. */
     const int64_t rate_ppm = PPM_PER_ONE + state->drift_ppm[leader],
                   local_lease_us = state->elect.timers.lease_us;
     /* The lease's length in the cluster's time is local_lease_us * PPM_PER_ONE / rate_ppm, computed
@@ -581,7 +581,7 @@ static bool is_steady(struct incident *self, const struct state *state, uint8_t 
     return agreed || sent_us > since_us + state->elect.timers.vote_timeout_us;
 }
 
-/* Ends the incident with its leader, apart from any damage. */
+/* Ends the incident, making sure that its last step, apart from damage, names the leader. */
 static void end_incident(struct incident *self, const struct state *state, uint8_t leader,
                          int64_t now_us) {
     const struct incident_step *last = &self->steps[self->count - 1];
@@ -605,9 +605,9 @@ static void end_incident(struct incident *self, const struct state *state, uint8
     self->early_loss.repeat_count = 0;
 }
 
-/* Looks at the nodes once all events of the instant now_us are in.  Adds a step if two lead or
- * if no side can elect, and ends the incident if one node leads steadily.  If the instant
- * `may_have_more_events`, two leaders may be gone before any time has passed. */
+/* Evaluates the state after the events of the instant `now_us`.  Adds a step if two nodes lead or
+ * no side can elect, and ends the incident if one node leads steadily.  If `may_have_more_events`,
+ * an overlap of leaders may still end within the same instant. */
 static void evaluate_instant(struct incident *self, const struct state *state, int64_t now_us,
                              bool may_have_more_events) {
     enum { POLL_US = 500000 }; /* the nodes are not all polled at the same instant */
@@ -616,7 +616,7 @@ static void evaluate_instant(struct incident *self, const struct state *state, i
     const uint8_t count = set_count(leaders), leader = state_leader(state, now_us);
     add_voters(self, state);
 
-    /* Polled members may seem to lead together for a moment, so there the conflict has to last. */
+    /* Polled members may briefly appear to lead together, so their conflict must persist. */
     if (!state->subject->is_polled && leaders_are_several(leaders) && !may_have_more_events)
         add_two_leaders(self, state, leaders, now_us, now_us);
     else if (leaders_are_several(leaders) && availability->has_conflict &&
@@ -632,8 +632,7 @@ static void evaluate_instant(struct incident *self, const struct state *state, i
         end_incident(self, state, leader, now_us);
 }
 
-/* Adds what time alone has done between the last event and now_us: leases and votes end.  It
- * visits each instant at which one does. */
+/* Adds the lease and vote expiries between the last event and `now_us`, visiting each in order. */
 static void advance_time(struct incident *self, const struct state *state, int64_t now_us,
                          bool may_have_more_events) {
     const struct subject_describe *hooks = subject_describe_of(state->subject);
@@ -670,7 +669,7 @@ void incident_on_time(struct incident *self, const struct state *state, int64_t 
 
 /* ---- events ---- */
 
-/* Remembers the events that later steps may rest on. */
+/* Records the events that later steps may use as evidence. */
 static void record_event(struct incident *self, const struct state *before,
                          const struct event *event) {
     const enum event_kind kind = event->kind;
@@ -685,10 +684,10 @@ static void record_event(struct incident *self, const struct state *before,
         self->node[event->node].vote_event = before->events;
 }
 
-/* Adds the step for an event that only the built-in election has in this form. */
+/* Adds the step for an event that is specific to the built-in election. */
 static void on_election_event(struct incident *self, const struct state *before,
                               const struct event *event) {
-    /* `origin` is the node that started the message; NODE_NONE is above every node's number. */
+    /* `origin` is the node that created the message; NODE_NONE is above all node numbers. */
     const bool is_message = (event->kind == EVENT_SEND || event->kind == EVENT_DROP) &&
                             event->origin < before->elect.nodes;
     if (is_message && event->kind == EVENT_DROP && event->message == MESSAGE_HEARTBEAT)
@@ -714,7 +713,7 @@ void incident_on_event(struct incident *self, const struct state *before,
     const struct subject_describe *hooks = subject_describe_of(before->subject);
     const bool reports_roles = before->subject->reports_roles;
 
-    /* An instant is complete when time moves on, and before a command. */
+    /* An instant is complete when time advances, and before a command. */
     if (event->t_us > before->now_us || event->kind == EVENT_COMMAND)
         advance_time(self, before, event->t_us, true);
 

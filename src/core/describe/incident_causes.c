@@ -1,9 +1,9 @@
-/* The causes in a story.  Several of one kind at nearly the same time are one step, if one sentence
- * is true of them all.
+/* Adds the causes to an incident.  Causes of one kind at nearly the same time are merged into one
+ * step, if one sentence is true of them all.
  *
- * Kills, pauses and the like get their steps from the events that they lead to, which may come
- * later than the command or not at all.  A command whose effect is in place already gets none.
- * A side is a group of nodes that are connected by links that work both ways.
+ * Kills, pauses and the like get their steps from the resulting events, which may come later than
+ * the command or not at all.  A command whose effect is already in place gets no step.  A side is a
+ * group of nodes connected by links that work both ways.
  */
 #include "core/describe/incident_causes.h"
 
@@ -39,7 +39,8 @@ struct incident_step *incident_causes_add_nodes(struct incident *self, struct in
     const uint8_t leader = set_first(set_intersect(nodes, state_leaders(before, t_us)));
     if (leader != NODE_NONE) {
         step->affects_leader |= !incident_step_has(step, IS_REPAIR);
-        /* The term makes the sentence say that it was the leader, which one of many is not. */
+        /* A term makes the sentence call the node "the leader", which is wrong for one of many
+         * primaries. */
         if (!before->has_many_leaders)
             step->term = before->node[leader].lease_term;
     }
@@ -59,7 +60,7 @@ static void on_start(struct incident *self, const struct state *before, const st
     struct incident_step *first = &self->steps[0];
 
     if (event->revived) {
-        /* Where a start takes time, a node is back only when it reports a role again. */
+        /* If startup takes time, a node is back only when it reports a role again. */
         const bool takes_time = before->subject->has_startup;
         self->node[event->node].is_returning = takes_time;
         if (before->node[event->node].is_wiped)
@@ -68,7 +69,7 @@ static void on_start(struct incident *self, const struct state *before, const st
             add_nodes(self, before, takes_time ? INCIDENT_RESTART : INCIDENT_REVIVE, event->t_us,
                       node);
     } else if (!self->is_over && first->kind == INCIDENT_START && first->t_us == event->t_us) {
-        /* The common start is one step, whatever programs say in between. */
+        /* The initial start of all nodes is one step, whatever programs report in between. */
         incident_step_merge(first, before, node, event->t_us);
     } else {
         add_nodes(self, before, INCIDENT_START, event->t_us, node);
@@ -85,14 +86,14 @@ static void on_stop(struct incident *self, const struct state *before, const str
 
     self->node[event->node].is_returning = false;
     if (before->node[event->node].stop_cause == STOP_BY_PEER)
-        return; /* the subject has told who stopped it */
+        return; /* the subject has already added a step */
 
     add_nodes(self, before, kinds[before->node[event->node].stop_cause], event->t_us,
               set_of(event->node));
 }
 
-/* Adds that a revived node becomes a member, if that costs the leader its quorum: nothing else
- * would explain why it falls. */
+/* Adds a step for a revived node joining the membership, if that costs the leader its quorum.
+ * Nothing else would explain the loss of leadership. */
 static void on_membership(struct incident *self, const struct state *before,
                           const struct event *event) {
     const struct elect_config *elect = &before->elect;
@@ -106,9 +107,9 @@ static void on_membership(struct incident *self, const struct state *before,
         incident_add_step(self, before, INCIDENT_JOIN, event->t_us, set_first(joined));
 }
 
-/* ---- what a stranger has written ---- */
+/* ---- untrusted text ---- */
 
-/* Keeps the body of a message in the step: whole, or else only its type. */
+/* Stores a message body in the step, or only its type if the body does not fit. */
 static void quote_body(struct incident_step *step, const char *body) {
     incident_step_set_text(step, body);
     if (!step->is_text_truncated)
@@ -122,7 +123,8 @@ static void quote_body(struct incident_step *step, const char *body) {
     step->is_text_truncated = true;
 }
 
-/* One step tells that the same nodes are told the same again, or that others are told it once. */
+/* Adds a `tell`.  Identical messages are merged if they go to the same nodes again, or once each to
+ * different nodes. */
 static void add_tell(struct incident *self, const struct state *before, const struct event *event) {
     const struct node_set nodes = set_intersect(event->command.nodes, state_running(before));
     if (set_is_empty(nodes))
@@ -145,8 +147,8 @@ static void add_tell(struct incident *self, const struct state *before, const st
 
 /* ---- links ---- */
 
-/* Fills side[] with the sides, and returns whether these are several, with no link left between
- * them in either direction. */
+/* Fills side[] with the sides.  Returns true if there are several, with no link between them in
+ * either direction. */
 static bool is_partition(const struct cuts *cuts, struct node_set side[static NODES_MAX]) {
     memset(side, 0, NODES_MAX * sizeof side[0]);
     const uint8_t count = cuts_sides(cuts, side);
@@ -162,7 +164,7 @@ static bool is_partition(const struct cuts *cuts, struct node_set side[static NO
     return count > 1;
 }
 
-/* Do all links of this INCIDENT_CUT lead from one of the sides to another? */
+/* Returns true if every link of this INCIDENT_CUT step connects two different sides. */
 static bool lies_between(const struct incident_step *cut, const struct node_set side[]) {
     for (uint8_t i = 0; i < NODES_MAX; i++) {
         for (uint8_t from = 0; from < cut->node_count; from++) {
@@ -174,11 +176,11 @@ static bool lies_between(const struct incident_step *cut, const struct node_set 
     return true;
 }
 
-/* Adds a partition.  It takes the place of the cuts that have just led up to it. */
+/* Adds a partition step, which replaces the cuts that have just led up to it. */
 static void add_partition(struct incident *self, const struct state *before,
                           const struct event *event, const struct node_set side[static NODES_MAX]) {
     struct incident_step *step = NULL;
-    /* The command `partition` undoes earlier cuts, which must then stay a step of their own. */
+    /* The command `partition` undoes earlier cuts, so those must remain a separate step. */
     if (event->command.kind != COMMAND_PARTITION) {
         step = incident_mergeable_step(self, before, INCIDENT_CUT, event->t_us);
         if (step == NULL || !lies_between(step, side))
@@ -210,9 +212,9 @@ struct incident_step *incident_causes_add_command(struct incident *self, struct 
     return step;
 }
 
-/* Some directions of links. */
+/* A set of directed links. */
 struct directions {
-    struct node_set to[NODES_MAX]; /* [from] */
+    struct node_set to[NODES_MAX]; /* indexed by sender */
 };
 
 static struct directions directions_minus(const struct node_set more[static NODES_MAX],
@@ -232,8 +234,8 @@ static bool has_any_link(const struct node_set link[static NODES_MAX]) {
     return false;
 }
 
-/* Returns the newest step of this kind that the commands of this instant have added, or NULL.  It
- * counts only while no message has arrived since, and nothing but links have changed. */
+/* Returns the newest step of this kind that was added at `t_us`, or NULL.  The step qualifies only
+ * if no message has arrived since, and only links have changed. */
 static struct incident_step *step_of_instant(struct incident *self, int kind, int64_t t_us) {
     for (int i = self->count - 1; i >= 0 && !self->is_over; i--) {
         struct incident_step *step = &self->steps[i];
@@ -250,8 +252,8 @@ static struct incident_step *step_of_instant(struct incident *self, int kind, in
     return NULL;
 }
 
-/* Returns the step that a command about links may join, or NULL.  Commands that are about both
- * held and cut links add to the steps of either in turn. */
+/* Returns the step into which a link command may be merged, or NULL.  Commands that affect both
+ * held and cut links alternate between the two steps. */
 static struct incident_step *joinable_links(struct incident *self, const struct state *before,
                                             enum incident_step_kind kind, int64_t t_us) {
     if (incident_kind_is_hold(kind))
@@ -268,7 +270,7 @@ static void add_links_to_step(struct incident_step *step, const struct direction
         step->link[from] = set_union(step->link[from], links->to[from]);
 }
 
-/* Adds a step with these links, and returns it.  Returns NULL if there are none. */
+/* Adds and returns a step with these links, or returns NULL if there are none. */
 static struct incident_step *add_links(struct incident *self, const struct state *before,
                                        enum incident_step_kind kind, int64_t t_us,
                                        const struct directions *links) {
@@ -281,10 +283,8 @@ static struct incident_step *add_links(struct incident *self, const struct state
     return step;
 }
 
-/* Takes these links out of the step of this instant that has told of their repair, since no message
- * has made use of it.  The step of the kind `successor_kind` takes the place of one that has no
- * links left.
- */
+/* Removes `links` from this instant's `repair` step, since no message has used the repair.  If no
+ * links remain, the step of `successor_kind` replaces it. */
 static void revert_repair(struct incident *self, enum incident_step_kind repair,
                           enum incident_step_kind successor_kind, int64_t t_us,
                           const struct directions *links) {
@@ -307,8 +307,8 @@ static void revert_repair(struct incident *self, enum incident_step_kind repair,
     incident_remove_step(self, step);
 }
 
-/* Returns the links whose held messages a command loses.  Those that were released in this instant
- * are still on their link. */
+/* Returns the links whose held messages a command discards.  Messages released in this instant are
+ * still on their link. */
 static struct directions discarded_by(struct incident *self, const struct cuts *before,
                                       const struct cuts *after, int64_t t_us) {
     const struct incident_step *release = step_of_instant(self, INCIDENT_RELEASE, t_us);
@@ -326,7 +326,7 @@ static struct directions discarded_by(struct incident *self, const struct cuts *
     return lost;
 }
 
-/* Adds what a command does to messages that are held back, or are to be. */
+/* Adds steps for the links that a command holds, releases or discards. */
 static void add_holds(struct incident *self, const struct state *before, int64_t t_us,
                       const struct cuts *after, const struct directions *lost) {
     const struct directions held = directions_minus(after->held, before->cuts.held);
@@ -350,7 +350,7 @@ static void add_holds(struct incident *self, const struct state *before, int64_t
     revert_repair(self, INCIDENT_HEAL_SOME, INCIDENT_HOLD, t_us, &held);
 }
 
-/* Adds that no link is cut any more; `healed` are the last ones. */
+/* Adds a step saying that all links are healed; `healed` are the last ones. */
 static void add_heal(struct incident *self, const struct state *before, int64_t t_us,
                      const struct directions *healed) {
     struct incident_step *partial = joinable_links(self, before, INCIDENT_HEAL_SOME, t_us);
@@ -362,8 +362,8 @@ static void add_heal(struct incident *self, const struct state *before, int64_t 
         add_links_to_step(step, healed);
 }
 
-/* Does the command make a partition, or another one than there was?  Fills side[] with its sides.
- * Cuts beside links that are held are none, for they do not lose all that would cross. */
+/* Returns true if the command creates a new or different partition, and fills side[].  Cuts
+ * combined with held links are not a partition, because held messages are not lost. */
 static bool makes_partition(enum command_kind kind, const struct cuts *old, const struct cuts *new,
                             struct node_set side[static NODES_MAX]) {
     struct node_set old_side[NODES_MAX];
@@ -376,15 +376,14 @@ static bool makes_partition(enum command_kind kind, const struct cuts *old, cons
            (!is_partition(old, old_side) || memcmp(old_side, side, sizeof old_side) != 0);
 }
 
-/* Adds a command that cuts, holds or heals links, and leaves them as in `after`. */
+/* Adds the steps for a command that cuts, holds or heals links, resulting in `after`. */
 static void add_cuts(struct incident *self, const struct state *before, const struct event *event,
                      const struct cuts *after) {
     const enum command_kind kind = event->command.kind;
     const struct directions lost = discarded_by(self, &before->cuts, after, event->t_us);
     struct node_set side[NODES_MAX];
 
-    /* Unplugged nodes and held links have steps of their own, so the others leave them out of
-     * account. */
+    /* Unplugged nodes and held links have their own steps, so exclude them here. */
     const struct cuts old = cuts_if_plugged(&before->cuts), new = cuts_if_plugged(after);
     const struct cuts old_cut = cuts_without_held(&old), new_cut = cuts_without_held(&new);
     const struct directions healed = directions_minus(old_cut.blocked, new_cut.blocked);
@@ -433,7 +432,7 @@ static void add_link_fault(struct incident *self, const struct state *before,
 
 /* ---- commands ---- */
 
-/* Adds that the clocks or the disks of these nodes are set to this amount. */
+/* Adds a step for setting the clocks or disks of `nodes` to `amount`. */
 static void add_setting(struct incident *self, const struct state *before,
                         enum incident_step_kind kind, int64_t t_us, struct node_set nodes,
                         int64_t amount) {
@@ -444,7 +443,7 @@ static void add_setting(struct incident *self, const struct state *before,
     if (step != NULL && step->amount != amount)
         step = NULL;
 
-    /* That a leader's fault ends does not hit it. */
+    /* Ending a fault does not count as affecting the leader. */
     step = incident_causes_add_nodes(self, step, before, kind, t_us, nodes);
     step->amount = amount;
     step->affects_leader &= amount != 0;
@@ -455,7 +454,7 @@ static void add_clocks(struct incident *self, const struct state *before,
     const struct command *command = &event->command;
     struct node_set nodes = command->nodes;
 
-    /* `clock all resync` says nothing new of those that had the true time. */
+    /* `clock all resync` does not change clocks that were correct. */
     for (uint8_t i = 0; i < before->elect.nodes && command->step_us == 0; i++) {
         if (before->clock_offset_us[i] == 0)
             nodes = set_without(nodes, i);
@@ -472,7 +471,7 @@ static void add_disks(struct incident *self, const struct state *before,
                             : command->fails   ? INCIDENT_DISK_FAILS
                                                : command->delay_us;
 
-    /* `disk all works` says nothing new of those that did. */
+    /* `disk all works` does not change healthy disks. */
     const struct node_set nodes =
         disk_us == 0 ? set_intersect(command->nodes, self->bad_disks) : command->nodes;
     self->bad_disks =
@@ -484,7 +483,7 @@ static void on_command(struct incident *self, const struct state *before,
                        const struct event *event) {
     const struct command *command = &event->command;
 
-    /* A program decides by itself what to do when it is asked to resign. */
+    /* A program decides for itself how to handle `resign`. */
     if (command->kind == COMMAND_RESIGN && before->forwards_resign) {
         add_nodes(self, before, INCIDENT_ASKED_TO_RESIGN, event->t_us,
                   set_intersect(command->nodes, state_running(before)));
@@ -531,7 +530,7 @@ void incident_causes_on_event(struct incident *self, const struct state *before,
         on_stop(self, before, event);
         break;
     case EVENT_ERROR:
-        /* A program that has `ended` is told of by the STOP that follows. */
+        /* A program that has exited gets its step from the EVENT_STOP that follows. */
         if (!event->has_exited)
             add_nodes(self, before, INCIDENT_ERROR, event->t_us, node);
         break;

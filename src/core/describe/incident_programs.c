@@ -1,8 +1,8 @@
-/* The steps of nodes that report their roles.  Their rules are unknown, so a step says only what
- * the trace shows: which role a node reported after which input, and who sent what to whom.
+/* Incident steps for nodes that report their roles.  Their rules are unknown, so a step states only
+ * what the trace shows: which role a node reported after which input, and who sent what to whom.
  *
- * `before` is the state before the current event.  A node that is polled may change its role
- * twice between two looks, and what made it do so is not known.
+ * `before` is the state before the current event.  A polled node may change its role twice between
+ * two polls, for unknown reasons.
  */
 #include "core/describe/incident_programs.h"
 
@@ -21,8 +21,8 @@
 
 /* ---- roles ---- */
 
-/* Gives a step the reason for a change of role: the program's own, or else what it was handed last.
- * That it is woken by its timer is a reason only if `timer_counts`. */
+/* Sets the reason for a role change: the program's own explanation, or else its last input.  A
+ * timer counts only if `timer_counts`. */
 static void add_reason(struct incident_step *step, const struct incident *self,
                        const struct state *before, const struct event *event, bool timer_counts) {
     const struct incident_node *tracked = &self->node[event->node];
@@ -32,7 +32,7 @@ static void add_reason(struct incident_step *step, const struct incident *self,
         return;
     }
 
-    /* In real time it may have been handed more before it has answered. */
+    /* In real time, more input may have been delivered before the program responded. */
     if (!before->responds_synchronously || tracked->input.t_us != event->t_us ||
         tracked->input.kind == BECAUSE_UNKNOWN ||
         (tracked->input.kind == BECAUSE_OF_TIMER && !timer_counts))
@@ -49,7 +49,6 @@ void incident_programs_set_reason(const struct incident *self, const struct stat
     add_reason(step, self, before, event, false);
 }
 
-/* Are all nodes of the step still candidates? */
 static bool are_candidates(const struct incident_step *step, const struct state *state) {
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
         if (set_has(step->nodes, i) && state->node[i].role != ROLE_CANDIDATE)
@@ -59,8 +58,8 @@ static bool are_candidates(const struct incident_step *step, const struct state 
     return true;
 }
 
-/* Adds that a node is a candidate once more, and what came of its messages so far.  A node has one
- * such step, which moves to the time of its latest candidacy. */
+/* Adds a step for a repeated election attempt, with the outcome of the requests so far.  Each node
+ * has one such step, which moves to the time of its latest attempt. */
 static void add_candidate_again(struct incident *self, const struct state *before,
                                 const struct event *event) {
     const struct incident_election_attempts *attempts = &self->node[event->node].attempts;
@@ -88,7 +87,8 @@ static void on_candidate(struct incident *self, const struct state *before,
     const uint8_t node = event->node;
     struct incident_election_attempts *attempts = &self->node[node].attempts;
 
-    /* A node that is cut off from the leader keeps asking; that is no new incident. */
+    /* A node that is partitioned from the leader keeps requesting votes; that is not a new
+     * incident. */
     if (self->is_over && !state_reaches_leader(before, node, event->t_us) &&
         !set_is_empty(state_leaders(before, event->t_us)))
         return;
@@ -116,7 +116,7 @@ static void on_candidate(struct incident *self, const struct state *before,
         *incident_add_step(self, before, INCIDENT_CANDIDATE, event->t_us, node) = single;
     }
 
-    /* It may have sent its requests before it reported its role, or send them right after. */
+    /* The node may send its requests just before or just after reporting its role. */
     const struct incident_node *tracked = &self->node[node];
     *attempts = (struct incident_election_attempts){ .count = 1,
                                                      .first_event = before->events,
@@ -126,7 +126,8 @@ static void on_candidate(struct incident *self, const struct state *before,
               set_is_empty(tracked->output.to) ? "" : tracked->output.message);
 }
 
-/* Adds that a node no longer claims to lead.  If its lease had expired, that is no new incident. */
+/* Adds a step for a node that no longer claims to lead.  If its lease had expired, this begins no
+ * new incident. */
 static void on_step_down(struct incident *self, const struct state *before,
                          const struct event *event) {
     if (self->is_over && !state_is_leader(before, event->node, event->t_us))
@@ -141,8 +142,7 @@ static void on_step_down(struct incident *self, const struct state *before,
                before, event, true);
 }
 
-/* Adds the node to the newest step if that is of this kind and about the same word, or else gives
- * it a step of its own. */
+/* Merges the node into the newest step if that has the same kind and role, or else adds a step. */
 static void add_role_step(struct incident *self, const struct state *before,
                           const struct event *event, enum incident_step_kind kind,
                           const char *role_name) {
@@ -186,8 +186,8 @@ static void on_role(struct incident *self, const struct state *before, const str
     text_copy(tracked->role, sizeof tracked->role, role_name);
 }
 
-/* Adds that a node goes by other voters than those that count.  Before the first election, nodes
- * only say what they were started with. */
+/* Adds a step for a node whose voter list differs from the effective one.  Before the first
+ * election, nodes only report their initial configuration. */
 static void on_voters(struct incident *self, const struct state *before,
                       const struct event *event) {
     if (before->elections == 0 || set_is_empty(event->voters) ||
@@ -203,8 +203,8 @@ static void on_voters(struct incident *self, const struct state *before,
             ->voter_set = event->voters;
 }
 
-/* Adds at a failure that all running programs are followers, since that explains a gap in the
- * story.  A role with a name of the program's own may mean anything, so then nothing is added. */
+/* On a failure, adds a step if all running programs are followers, since that explains why nothing
+ * happened.  Adds nothing if a node has a custom role, whose meaning is unknown. */
 static void on_failure(struct incident *self, const struct state *before,
                        const struct event *event) {
     if (self->is_over || set_is_empty(state_running(before)) ||
@@ -222,7 +222,7 @@ static void on_failure(struct incident *self, const struct state *before,
 
 /* ---- messages ---- */
 
-/* Notes a message that may be a candidate's request, or an answer to one. */
+/* Records a message that may be a candidate's request, or a reply to one. */
 static void record_output(struct incident *self, const struct event *event) {
     struct incident_node *tracked = &self->node[event->from];
     struct incident_election_attempts *attempts = &tracked->attempts,
@@ -239,13 +239,13 @@ static void record_output(struct incident *self, const struct event *event) {
             text_copy(attempts->request, sizeof attempts->request, event->message_type);
     }
 
-    /* What it sends as it stands again has had no time to arrive. */
+    /* Count only the first attempt: the latest requests have had no time to arrive. */
     if (attempts->first_event > tracked->input.event &&
         text_equal(attempts->request, event->message_type))
         attempts->requested = set_with(attempts->requested, event->to);
 }
 
-/* Notes what a program is handed.  `from` is NODE_NONE for its timer. */
+/* Records a program's input.  `from` is NODE_NONE for its timer. */
 static void record_input(struct incident_node *tracked, const struct state *before,
                          const struct event *event, uint8_t from) {
     tracked->input.kind = from == NODE_NONE ? BECAUSE_OF_TIMER : BECAUSE_OF_MESSAGE;
@@ -277,7 +277,7 @@ void incident_programs_on_event(struct incident *self, const struct state *befor
     if (is_message && event->kind == EVENT_DELIVER)
         on_deliver(self, before, event);
 
-    /* What follows a command, a start or a pause is no answer to an earlier input. */
+    /* Output after a command, a start or a pause is not a response to an earlier input. */
     for (uint8_t i = 0; i < nodes; i++) {
         const bool is_about_node = event->node == i && !is_message &&
                                    (event->kind == EVENT_START || event->kind == EVENT_DELIVER);

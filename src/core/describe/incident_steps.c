@@ -1,8 +1,8 @@
-/* The list of a story's steps: how they are found, added, joined and dropped.
+/* Finds, adds, merges and drops the steps of an incident.
  *
- * A step's sentence must be true at its time, t_us.  What happens again to the same node is only
- * counted, and changes neither.  What happens to several nodes at nearly the same time is joined
- * into one step, which then carries the time of the last of them.
+ * A step's sentence must be true at its time, t_us.  A repetition for the same node is only
+ * counted, and changes neither.  Events for several nodes at nearly the same time are merged into
+ * one step, which takes the time of the last event.
  */
 #include "core/describe/incident_steps.h"
 
@@ -17,7 +17,7 @@
 #include "core/trace/state.h"
 #include "core/trace/subject.h"
 
-/* ---- which steps matter most ---- */
+/* ---- ranking ---- */
 
 int incident_first_step(const struct incident *self, int kind, int from) {
     for (int i = from; i < self->count; i++) {
@@ -105,7 +105,7 @@ void incident_select_steps(const struct incident *self, int count, int selected,
                              violation,
                              lead,
                              last_fault,
-                             lead < 0 ? last : -1, /* Without a new leader, this is the outcome. */
+                             lead < 0 ? last : -1, /* without a new leader, this is the outcome */
                              last_cause,
                              last,
                              0,
@@ -118,7 +118,7 @@ void incident_select_steps(const struct incident *self, int count, int selected,
         count--;
     }
 
-    /* Then the other causes, the changes of leader, and the rest; of each the newest first. */
+    /* Then the other causes, the leader changes, and the rest; newest first within each group. */
     static const unsigned flags[] = { IS_CAUSE, IS_CONTEXT, 0 };
     for (size_t pass = 0; pass < COUNT_OF(flags); pass++) {
         for (int i = last; i >= 0 && count > 0; i--) {
@@ -131,7 +131,7 @@ void incident_select_steps(const struct incident *self, int count, int selected,
     }
 }
 
-/* ---- finding ---- */
+/* ---- queries ---- */
 
 struct incident_step *incident_find_step(struct incident *self, int kind, uint8_t node,
                                          bool since_last_cause) {
@@ -146,7 +146,7 @@ struct incident_step *incident_find_step(struct incident *self, int kind, uint8_
     return NULL;
 }
 
-/* After such a step, what has happened before is worth telling again. */
+/* After such a step, a repeated event gets a new step. */
 static bool starts_new_phase(const struct incident_step *step) {
     return incident_step_is_cause(step) || step->kind == INCIDENT_LEAD;
 }
@@ -173,8 +173,8 @@ struct incident_step *incident_newest_step(struct incident *self, int kind) {
 
 struct incident_step *incident_mergeable_step(struct incident *self, const struct state *state,
                                               int kind, int64_t t_us) {
-    /* Causes have a tenth of a second, which is what the dashboard shows of a time.  Effects also
-     * have the time in which a message visits every node. */
+    /* Causes are merged within 100 ms, the dashboard's time resolution.  Effects are also merged
+     * within the time that a message needs to visit every node. */
     enum { MERGE_WINDOW_US = US_PER_S / 10 };
     struct incident_step *step = incident_newest_step(self, kind);
     if (step == NULL)
@@ -259,7 +259,7 @@ void incident_step_merge_evidence(struct incident_step *step, const struct incid
     const struct incident_step original = *step;
     step->evidence_count = 0;
 
-    /* Both lists are in order, and may have events in common. */
+    /* Merge two sorted lists, without duplicates. */
     for (int i = 0, k = 0; i < original.evidence_count || k < earlier->evidence_count;) {
         const uint32_t current = i < original.evidence_count ? original.evidence[i] : UINT32_MAX;
         const uint32_t other = k < earlier->evidence_count ? earlier->evidence[k] : UINT32_MAX;
@@ -278,7 +278,7 @@ void incident_remove_step(struct incident *self, const struct incident_step *ste
             (size_t)(self->count - at) * sizeof self->steps[0]);
 }
 
-/* Drops the step that matters least, but never the first, by which an incident is known. */
+/* Drops the least important step, but never the first, which identifies the incident. */
 static void make_space(struct incident *self) {
     bool is_retained[INCIDENT_STEPS_MAX];
     incident_select_steps(self, INCIDENT_STEPS_MAX - 1, 0, is_retained);
@@ -314,8 +314,8 @@ struct incident_step *incident_insert_step(struct incident *self, struct inciden
     return &self->steps[at];
 }
 
-/* Unless its first step is a cause, an incident begins with the heartbeat that was lost while all
- * seemed well (early_loss), if there is one. */
+/* Begins a new incident.  Unless `first` is a cause, a pending early_loss becomes the first
+ * step. */
 static void begin_incident(struct incident *self, const struct incident_step *first) {
     const bool began_earlier = self->early_loss.repeat_count > 0 && !incident_step_is_cause(first);
     if (self->sink != NULL && self->count > 0)

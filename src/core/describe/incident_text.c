@@ -1,7 +1,7 @@
-/* The sentences of a story.
+/* Formats the steps of an incident.
  *
- * A sentence has three parts: its claim, a detail, and the reason.  Where there is too little room,
- * a sentence says less, but nothing else: it leaves parts out, and abbreviates or counts the nodes.
+ * A sentence has three parts: a main clause, a detail, and the reason.  If space is short, parts
+ * are omitted and nodes are abbreviated or counted, but the meaning never changes.
  */
 #include "core/describe/incident_text.h"
 
@@ -19,8 +19,8 @@
 #include "core/trace/property.h"
 #include "core/trace/term.h"
 
-/* The patterns of the claims, brief and in full (NULL: the same).  The kinds that are missing here
- * are put together by a function. */
+/* The brief and full patterns of the main clauses; a NULL `full` means the same as `brief`.  Kinds
+ * that are missing here are formatted by a function. */
 static const struct {
     const char *brief, *full;
 } patterns[INCIDENT_CUSTOM] = {
@@ -119,8 +119,8 @@ void sentence_expand(const struct sentence *self, const char *pattern) {
 
 /* ---- links ---- */
 
-/* Writes a partition as its sides, "partition: AB | CDE", or else only how many there are: their
- * sizes would count nodes that are down, and disagree with the votes. */
+/* Appends a partition as "partition: AB | CDE", or else only the number of sides.  Their sizes
+ * would include nodes that are down, and disagree with the votes. */
 static void add_partition(const struct sentence *self) {
     const struct node_set *side = self->step->side;
     int count = 0;
@@ -165,7 +165,7 @@ static struct links links_of(const struct incident_step *step) {
     return links;
 }
 
-/* Writes "A-B, A>C and B>C", where the arrow is the direction that is meant, or "3 links". */
+/* Appends "A-B, A>C and B>C", where an arrow gives the direction, or "3 links". */
 static void add_links(const struct sentence *self, const struct links *links) {
     if (self->style.node_format >= BY_COUNT) {
         text_addf(self->out, "%d link%s", links->count, plural((uint64_t)links->count));
@@ -209,7 +209,7 @@ static void add_cuts(const struct sentence *self) {
     }
 }
 
-/* Does the step name just the links from this node, those to it, or both? */
+/* Returns true if the step's links are exactly those from `node`, to it, or both. */
 static bool has_just_links_of(const struct incident_step *step, uint8_t node, bool outbound,
                               bool inbound) {
     for (uint8_t from = 0; from < step->node_count; from++) {
@@ -240,8 +240,8 @@ static bool add_links_of_node(const struct sentence *self, struct text *out) {
     return false;
 }
 
-/* Writes "from B and D to A", "between A and B" or "between C and each of A and B".  Returns false
- * if no such words name just the links of the step. */
+/* Appends "from B and D to A", "between A and B" or "between C and each of A and B".  Returns false
+ * if none of these forms matches the step's links exactly. */
 static bool add_ends(const struct incident_step *step, struct text *out) {
     struct node_set senders = SET_EMPTY, receivers = SET_EMPTY;
     for (uint8_t from = 0; from < step->node_count; from++) {
@@ -273,8 +273,8 @@ static bool add_ends(const struct incident_step *step, struct text *out) {
     return false;
 }
 
-/* Writes which messages a step is about: "to and from C", "from B to A", "between A and B" or "on
- * A-B and C>D".  Returns whether these are all that a node sends, or all that it gets. */
+/* Appends the route of the affected messages: "to and from C", "from B to A", "between A and B" or
+ * "on A-B and C>D".  Returns true if that covers all messages from or to one node. */
 static bool add_route(const struct sentence *self, struct text *out) {
     const struct links links = links_of(self->step);
     const bool is_counted = self->style.node_format >= BY_COUNT;
@@ -290,7 +290,7 @@ static bool add_route(const struct sentence *self, struct text *out) {
     return false;
 }
 
-/* Writes that messages are held back, or what becomes of those that were. */
+/* Appends that messages are held, released or discarded. */
 static void add_hold(const struct sentence *self) {
     const enum incident_step_kind kind = self->step->kind;
     const bool is_full = self->style.detail_level >= DETAIL_EXTENDED;
@@ -343,7 +343,7 @@ static void add_link_fault(const struct sentence *self) {
     add_links(self, &links);
 }
 
-/* ---- other claims that take more than a pattern ---- */
+/* ---- other clauses that need more than a pattern ---- */
 
 static void add_drift(const struct sentence *self) {
     const int64_t ppm = self->step->amount;
@@ -393,7 +393,7 @@ static void add_disk(const struct sentence *self) {
         sentence_expand(self, disk_us == 0 ? "{works|work}" : "{is|are} slow");
 }
 
-/* Writes what nodes are told: the whole message, or its type. */
+/* Appends the message of a `tell`, or only its type. */
 static void add_tell(const struct sentence *self) {
     const struct incident_step *step = self->step;
     struct text type = text_local(INCIDENT_TEXT_BYTES);
@@ -479,7 +479,7 @@ static void add_main_clause(const struct sentence *self) {
 
 /* ---- details and reasons ---- */
 
-/* step->need is the size of a quorum, and 0 for programs. */
+/* step->quorum_size is 0 for programs. */
 static void add_detail(const struct sentence *self) {
     const struct incident_step *step = self->step;
     struct text *out = self->out;
@@ -527,7 +527,7 @@ static void add_detail(const struct sentence *self) {
     }
 }
 
-/* Writes since when a node has tried, and who has not answered it. */
+/* Appends since when a node has been a candidate, and who has not replied. */
 static void add_election_attempts(const struct sentence *self) {
     const struct incident_step *step = self->step;
     struct text *out = self->out;
@@ -546,7 +546,7 @@ static void add_election_attempts(const struct sentence *self) {
     }
 }
 
-/* Says what ">" means, by the first link that is cut in one direction. */
+/* Explains the ">" notation, using the first one-way link as an example. */
 static void explain_arrow(const struct sentence *self) {
     const struct links links = links_of(self->step);
     for (const struct link *link = links.link; link < links.link + links.count; link++) {
@@ -624,7 +624,7 @@ static void add_sentence(const struct incident_step *step, struct sentence_style
 void incident_step_describe(const struct incident_step *step, enum incident_text_length length,
                             struct text *out) {
     enum { BRIEF_COLS = 18, SECOND_LEADER_COLS = 20, SHORT_COLS = 35 };
-    /* The first of these that fits is taken. */
+    /* The first style that fits is used. */
     static const struct sentence_style styles[] = {
         { DETAIL_EXTENDED, BY_NAME }, { DETAIL_BASIC, BY_NAME },   { DETAIL_BASIC, BY_LETTER },
         { DETAIL_BASIC, BY_COUNT },   { DETAIL_BRIEF, BY_LETTER }, { DETAIL_BRIEF, BY_COUNT },

@@ -1,4 +1,4 @@
-/* Names the lasting faults of a node: those of its cable, of its disk, and the subject's own. */
+/* Describes a node's persistent faults: network cable, disk, and subject-specific ones. */
 #include "core/describe/node_faults.h"
 
 #include <stddef.h>

@@ -1,4 +1,4 @@
-/* How the ring is doing, in one sentence for the status line.
+/* Builds the status line's sentence about the cluster.
  *
  * The glyphs are messages as the dashboard draws them: ◇ a pre-vote, ◉ a request for votes, ♥ a
  * heartbeat and ○ a release.
@@ -46,7 +46,8 @@ static struct phrase with_lease_terms(const struct state *state, struct node_set
     return phrase_format("%s", list.data);
 }
 
-/* Running nodes that do not acknowledge the leader; none if no program says whom it follows. */
+/* Returns the awake nodes that do not acknowledge the leader; none if no program reports whom it
+ * follows. */
 static struct node_set not_acknowledging(const struct state *state, uint8_t leader,
                                          int64_t now_us) {
     struct node_set set = set_intersect(state_running(state),
@@ -61,7 +62,7 @@ static struct node_set not_acknowledging(const struct state *state, uint8_t lead
     return reported ? set : SET_EMPTY;
 }
 
-/* The first two of these nodes that are in the same term; empty if their terms all differ. */
+/* Returns the first two nodes of `set` that are in the same term, or the empty set. */
 static struct node_set pair_in_one_term(const struct state *state, struct node_set set) {
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
         for (uint8_t j = i + 1; j < state->elect.nodes; j++) {
@@ -73,7 +74,7 @@ static struct node_set pair_in_one_term(const struct state *state, struct node_s
     return SET_EMPTY;
 }
 
-/* The nodes that have this status, without those that are known to have no quorum in reach. */
+/* Returns the nodes with this status, except those known to be unable to reach a quorum. */
 static struct node_set with_status(const struct state *state, enum node_status status,
                                    int64_t now_us) {
     struct node_set set = SET_EMPTY;
@@ -116,14 +117,14 @@ bool situation_has_started(const struct state *state) {
 
 struct node_set situation_joining(const struct state *state) {
     if (!state->subject->has_known_quorum)
-        return SET_EMPTY; /* a learner waits for nothing */
+        return SET_EMPTY; /* learners are not waiting to join */
     return set_minus(state_live(state), state_voters(state));
 }
 
-/* ---- the status line: these return its sentence, and set tone and remedy ---- */
+/* ---- status sentences; these also set out->severity and out->advice ---- */
 
-/* What would bring a quorum together again: healing links if enough nodes are awake, else resuming
- * the paused if that is enough, else reviving the dead. */
+/* Returns how to restore a quorum: heal if enough nodes are awake, else resume if enough are live,
+ * else revive. */
 static enum advice advice_for_quorum(const struct state *state) {
     const uint8_t needed = state->subject->has_known_quorum
                                ? state_quorum_size(state)
@@ -133,8 +134,8 @@ static enum advice advice_for_quorum(const struct state *state) {
     return state_votes(state, state_live(state)) >= needed ? ADVICE_RESUME : ADVICE_REVIVE;
 }
 
-/* Does a vote bind for longer than the lease that it grants?  Only the run's settings, or a clock
- * beyond its bound, can make that false. */
+/* Returns true if a vote is binding for longer than the lease that it grants.  Only the run's
+ * settings or excessive clock drift can make this false. */
 static bool votes_outlast_leases(const struct state *state) {
     const struct elect_config *elect = &state->elect;
     for (uint8_t node = 0; node < elect->nodes; node++) {
@@ -142,14 +143,13 @@ static bool votes_outlast_leases(const struct state *state) {
             return false;
     }
 
-    /* Votes must count, no rule may be switched off, and the timers must satisfy all their
-     * inequalities. */
+    /* Votes must count, no rule may be broken, and the timers must satisfy all inequalities. */
     return elect->policy != QUORUM_NONE && elect->broken.bits == 0 &&
            timers_first_violation(&elect->timers) == INEQUALITY_COUNT;
 }
 
-/* The status line when several nodes of the built-in election hold leases.  If the resource has
- * already refused a write of one (fencing), it says so and offers no remedy. */
+/* Describes several lease holders in the built-in election.  If fencing has already rejected a
+ * write, reports that and offers no advice. */
 static struct phrase split_brain(const struct state *state, struct node_set leaders,
                                  struct situation *out) {
     const struct phrase names = with_lease_terms(state, leaders);
@@ -163,7 +163,7 @@ static struct phrase split_brain(const struct state *state, struct node_set lead
         if (!set_has(leaders, node) || state->node[node].rejected_writes == 0)
             continue;
         if (!set_is_empty(pair_in_one_term(state, leaders)))
-            break; /* the fence cannot help */
+            break; /* fencing cannot separate leaders of the same term */
         out->advice = ADVICE_NONE;
         return phrase_format("%s lead; the resource has refused a write of %s", names.data,
                              node_name(node));
@@ -172,8 +172,8 @@ static struct phrase split_brain(const struct state *state, struct node_set lead
     return phrase_format("%s hold valid leases at once", names.data);
 }
 
-/* Of several leaders, the one with the highest term, and of equals the first by name. TERM_NONE
- * is the largest number, so a leader that reports no term counts as the newest. */
+/* Returns the leader with the highest term, breaking ties by name.  TERM_NONE is the largest value,
+ * so a leader without a term counts as the newest. */
 static uint8_t newest_leader(const struct state *state, struct node_set leaders) {
     uint8_t newest = set_first(leaders);
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
@@ -196,8 +196,8 @@ struct phrase situation_of_competing_leaders(const struct state *state, struct n
                          are_partitioned ? ", and cannot reach each other" : "");
 }
 
-/* The status line when several nodes lead that are polled.  Their roles do not show whether the
- * old leader does harm. */
+/* Describes several leaders among polled nodes.  Roles alone do not show whether the old leader
+ * causes damage. */
 static struct phrase competing_polled_leaders(const struct state *state, struct node_set leaders,
                                               struct situation *out) {
     const uint8_t newest = newest_leader(state, leaders);
@@ -206,7 +206,7 @@ static struct phrase competing_polled_leaders(const struct state *state, struct 
     out->severity = are_stale ? SITUATION_WARN : SITUATION_BAD;
     out->advice = state_needs_heal(state) ? ADVICE_HEAL : ADVICE_EXPLAIN;
 
-    /* The terms differ here, so `newest` is the one that the others have yet to hear of. */
+    /* The terms differ here, so the others have not heard of `newest` yet. */
     if (are_stale)
         return phrase_format("%s %s not heard yet that %s leads%s", compact_names(old).data,
                              verb(old, "has", "have"), node_name(newest),
@@ -215,13 +215,12 @@ static struct phrase competing_polled_leaders(const struct state *state, struct 
     return situation_of_competing_leaders(state, leaders, "claim to lead");
 }
 
-/* What a majority is one of. */
 static const char *voters_noun(const struct state *state) {
     return set_count(state_voters(state)) < state->elect.nodes ? "voters" : "nodes";
 }
 
-/* The status line when several programs lead.  It is only a warning if the old leaders are
- * merely out of date and at most one leader is `able`, that is, can commit. */
+/* Describes several leaders among programs.  This is only a warning if the old leaders are merely
+ * stale and at most one leader can commit. */
 static struct phrase competing_program_leaders(const struct state *state, struct node_set leaders,
                                                struct situation *out) {
     const uint8_t newest = newest_leader(state, leaders);
@@ -231,7 +230,7 @@ static struct phrase competing_program_leaders(const struct state *state, struct
     out->severity = are_stale && !leaders_are_several(able) ? SITUATION_WARN : SITUATION_BAD;
     out->advice = state_needs_heal(state) ? ADVICE_HEAL : ADVICE_EXPLAIN;
 
-    /* Two of several leaders share a term, and that is the harm; the others may be out of date. */
+    /* Report the two leaders that share a term; any others may just be stale. */
     const struct node_set pair = pair_in_one_term(state, leaders);
     if (set_count(leaders) > 2 && node_state->term != TERM_NONE && !set_is_empty(pair))
         return phrase_format("%s both lead%s", compact_names(pair).data,
@@ -239,7 +238,7 @@ static struct phrase competing_program_leaders(const struct state *state, struct
 
     const char *terms =
         node_state->term == TERM_NONE ? "they have no terms" : "they are in the same term";
-    /* Not lingering means that they have leases, or no terms that tell them apart. */
+    /* The leaders have leases, or no terms that distinguish them. */
     if (!are_stale && !set_is_empty(set_minus(leaders, state_running(state))))
         return phrase_format("%s %s claim to lead", compact_names(leaders).data,
                              both_or_all(leaders));
@@ -263,12 +262,12 @@ static struct phrase competing_program_leaders(const struct state *state, struct
                          set_count(counted), voters_noun(state));
 }
 
-/* The awake nodes that have no path to the leader. */
+/* Returns the awake nodes that have no path to the leader. */
 static struct node_set partitioned_from(const struct state *state, uint8_t leader) {
     return set_minus(state_running(state), state_component(state, leader));
 }
 
-/* The status line when these nodes reach the leader, but do not acknowledge it. */
+/* Describes nodes that reach the leader but do not acknowledge it. */
 static struct phrase not_following(const struct state *state, struct node_set nodes, uint8_t leader,
                                    struct situation *out) {
     if (cuts_any(&state->cuts))
@@ -280,15 +279,14 @@ static struct phrase not_following(const struct state *state, struct node_set no
 /* "all 5 nodes", "both nodes" or "the 3 running nodes" */
 static struct phrase all_awake(const struct state *state) {
     const uint8_t awake = set_count(state_running(state));
-    /* With two nodes both are awake: the callers deal with a single awake node first. */
+    /* With two nodes both are awake: the callers handle a single awake node first. */
     if (state->elect.nodes == 2)
         return phrase_format("both nodes");
     return phrase_format(awake == state->elect.nodes ? "all %u nodes" : "the %u running nodes",
                          awake);
 }
 
-/* The status line when all running nodes follow the leader, but others are down or paused.  Empty
- * if all nodes run. */
+/* Describes the nodes that are down or paused.  Empty if all nodes run. */
 static struct phrase absent_nodes(const struct state *state, struct situation *out) {
     const struct node_set down = state_down(state);
     const struct node_set absent =
@@ -301,7 +299,8 @@ static struct phrase absent_nodes(const struct state *state, struct situation *o
                          set_is_empty(down) ? "paused" : "down");
 }
 
-/* What keeps the only leader of the built-in election from its work.  Empty if nothing does. */
+/* Describes what prevents the built-in election's sole leader from working.  Empty if nothing
+ * does. */
 static struct phrase lease_problem(const struct state *state, uint8_t leader, int64_t now_us,
                                    struct situation *out) {
     const struct state_node *node_state = &state->node[leader];
@@ -314,8 +313,8 @@ static struct phrase lease_problem(const struct state *state, uint8_t leader, in
 
     if (state_reaches_quorum(state, leader))
         return NO_PHRASE;
-    /* The leader's component is no quorum, so its lease will run out.  If that is safe, the line
-     * says why the others have to wait; else it says what the leader lacks. */
+    /* The leader reaches no quorum, so its lease will expire.  If that is safe, say why the others
+     * must wait; otherwise say what the leader is missing. */
     if (state_quorum_is_pending(state) && set_has(state_connected(state), leader))
         return phrase_format("%s cannot renew its lease until the membership has been updated",
                              name);
@@ -329,15 +328,15 @@ static struct phrase lease_problem(const struct state *state, uint8_t leader, in
                          state_quorum_size(state));
 }
 
-/* The status line when one node of the built-in election holds a lease.  It names the first that
- * applies: a lapsed leader, trouble with the lease, nodes that are cut off or do not acknowledge
- * it, a shrunken list of voters; else that all is well. */
+/* Describes the built-in election with one lease holder.  Reports the first that applies: an
+ * expired claimant, a lease problem, partitioned or non-following nodes, a reduced membership;
+ * otherwise that all is well. */
 static struct phrase one_holds_lease(const struct state *state, uint8_t leader, int64_t now_us,
                                      struct situation *out) {
     const bool counts_votes = state->elect.policy != QUORUM_NONE;
     const char *name = node_name(leader);
 
-    /* A lapsed claimant in the leader's own term violates election safety; one of another term is
+    /* An expired claimant in the leader's term violates election safety; in another term it is
      * harmless. */
     const uint8_t old = set_first(set_without(state_expired_leaders(state, now_us), leader));
     if (old != NODE_NONE) {
@@ -402,7 +401,7 @@ static struct phrase one_holds_lease(const struct state *state, uint8_t leader, 
                          name);
 }
 
-/* What keeps the only program that leads from its work.  Empty if nothing does. */
+/* Describes what prevents the sole leading program from working.  Empty if nothing does. */
 static struct phrase program_problem(const struct state *state, uint8_t leader,
                                      struct situation *out) {
     const char *name = node_name(leader);
@@ -427,8 +426,8 @@ static struct phrase program_problem(const struct state *state, uint8_t leader,
     return NO_PHRASE;
 }
 
-/* The status line when one program or member leads: its own trouble, else who is cut off from it
- * or does not follow it yet, else that all agree. */
+/* Describes a single leading program or member: its own problem, else partitioned or non-following
+ * nodes, else that all agree. */
 static struct phrase one_program_leads(const struct state *state, uint8_t leader, int64_t now_us,
                                        struct situation *out) {
     const char *name = node_name(leader);
@@ -466,18 +465,18 @@ static struct phrase one_program_leads(const struct state *state, uint8_t leader
     return phrase_format("%s agree that %s leads", all_awake(state).data, name);
 }
 
-/* The status line when no program or member leads: who is a candidate, or else who still follows
- * a former leader. */
+/* Describes programs or members without a leader: the candidates, or else the followers of a former
+ * leader. */
 static struct phrase no_program_leads(const struct state *state, int64_t now_us,
                                       struct situation *out) {
     const struct node_set candidates = with_status(state, STATUS_CANDIDATE, now_us);
-    /* If both apply, healing is the remedy that is offered. */
+    /* If both apply, healing takes precedence. */
     if (!set_is_empty(state_stuck_disks(state)))
         out->advice = ADVICE_FIX_DISK;
     if (state_needs_heal(state))
         out->advice = ADVICE_HEAL;
 
-    /* Where not every node votes, a glance at the panels does not show that too few do. */
+    /* If not every node votes, the panels do not make a missing majority obvious. */
     const struct node_set connected = state_connected(state);
     if (set_count(state_voters(state)) < state->elect.nodes && state_is_ready(state) &&
         !state_is_majority(state, connected)) {
@@ -518,13 +517,13 @@ static struct phrase no_program_leads(const struct state *state, int64_t now_us,
                          set_equal(state_running(state), state_live(state)) ? "" : "running ");
 }
 
-/* The status line when there are only followers, `waiting`: they wait for a vote to run out,
- * or for their turn to send a pre-vote.  It speaks of the one whose turn comes first. */
+/* Describes followers that wait for a vote to expire, or for their turn to send a pre-vote.  Names
+ * the node whose turn comes first. */
 static struct phrase all_waiting(const struct state *state, struct node_set waiting,
                                  int64_t now_us) {
     uint8_t first = set_first(waiting);
     const uint8_t voted_for = state->node[first].voted_for;
-    bool bound = voted_for < state->elect.nodes; /* all of them, to the same node */
+    bool bound = voted_for < state->elect.nodes; /* all are bound by a vote for the same node */
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         if (!set_has(waiting, node))
             continue;
@@ -559,8 +558,8 @@ static struct phrase all_waiting(const struct state *state, struct node_set wait
                          compact_duration(pre_vote_in_us).data);
 }
 
-/* The status line when no node of the built-in election leads: that no quorum is connected, or
- * else how far the election has got. */
+/* Describes the built-in election without a leader: the missing quorum, or the election's
+ * progress. */
 static struct phrase nobody_holds_lease(const struct state *state, int64_t now_us,
                                         struct situation *out) {
     const struct node_set voters = state_voters(state), connected = state_connected(state);
@@ -583,7 +582,7 @@ static struct phrase nobody_holds_lease(const struct state *state, int64_t now_u
     const struct node_set candidates = with_status(state, STATUS_CANDIDATE, now_us);
     const struct node_set pre_candidates = with_status(state, STATUS_PRE_CANDIDATE, now_us);
     const struct node_set waiting = with_status(state, STATUS_FOLLOWER, now_us);
-    /* Is a release still on its way? */
+    /* Check for a resignation in flight. */
     bool releasing = false;
     for (int i = 0; i < state->in_flight_count; i++)
         releasing |= state->in_flight[i].message == MESSAGE_RESIGNATION &&
@@ -595,8 +594,7 @@ static struct phrase nobody_holds_lease(const struct state *state, int64_t now_u
     if (!set_is_empty(candidates)) {
         const uint8_t node = set_first(candidates);
         const char *name = node_name(node);
-        /* Between its event of becoming leader and that of its lease, a node still counts as a
-         * candidate. */
+        /* Between its role event and its first lease, a new leader still counts as a candidate. */
         if (state_lease_pending(state, node))
             return phrase_format("%s has won the election, and is about to get its lease", name);
         if (state->elect.policy == QUORUM_NONE)
@@ -628,7 +626,7 @@ static struct phrase nobody_holds_lease(const struct state *state, int64_t now_u
     return all_waiting(state, waiting, now_us);
 }
 
-/* ---- the whole ---- */
+/* ---- entry points ---- */
 
 struct phrase situation_by_roles(const struct state *state, int64_t now_us, struct situation *out) {
     const bool has_rules = state->subject->has_known_rules;

@@ -1,13 +1,4 @@
-/* The view: what the dashboard shows of a run besides its state.  It is built up event by event,
- * and self->state is always the state before the event.  It has these parts:
- *
- *   - the log of notable events, a ring buffer in which repetitions share one line;
- *   - what programs have last reported, and which types of message they send routinely;
- *   - what the subject keeps for its panels;
- *   - the last messages that were dropped;
- *   - two imaginary clients, one on each side of a cut, which show what a split brain costs;
- *   - the first violation of each property, and the story of the last incident (incident.c).
- */
+/* Builds the view event by event.  self->state is always the state before the event. */
 #include "core/describe/view.h"
 
 #include <string.h>
@@ -49,7 +40,7 @@ void view_init(struct view *self, const struct trace_header *header, const struc
         self->ring_position[i] = i;
     }
 
-    /* A foreign trace may name nodes that do not exist. */
+    /* An untrusted trace may name nodes that do not exist. */
     for (uint8_t i = 0; i < self->nodes; i++) {
         if (header->ring[i] < self->nodes)
             self->ring_position[header->ring[i]] = i;
@@ -67,9 +58,8 @@ const struct view_line *view_log_at(const struct view *self, int age) {
     return &self->log[(self->log_total - 1 - (uint64_t)age) % VIEW_LOG_MAX];
 }
 
-/* Does this event of the built-in election deserve a line in the log?  Renewals of a vote or
- * lease and ordinary hops do not; a first vote, a new leader, or a message that was ignored
- * does. */
+/* Returns true if this event of the built-in election is logged.  Renewals and ordinary hops are
+ * not; a first vote, a new leader or an ignored message is. */
 static bool is_notable(const struct view *self, const struct event *event) {
     const struct state_node *node =
         event->node < self->nodes ? &self->state->node[event->node] : NULL;
@@ -77,7 +67,7 @@ static bool is_notable(const struct view *self, const struct event *event) {
 
     switch (event->kind) {
     case EVENT_VOTE:
-        /* A renewal is a vote for the same node, in the same term, while the vote still runs. */
+        /* A renewal is a vote for the same node and term, while the old vote is still valid. */
         return node == NULL || node->voted_for != event->leader || node->term != event->term ||
                node->vote_until_us < event->t_us;
     case EVENT_LEASE:
@@ -91,15 +81,15 @@ static bool is_notable(const struct view *self, const struct event *event) {
         /* Writes are counted from 1 in each term, so this is a leader's first. */
         return event->write_number == 1;
     case EVENT_WRITE:
-        /* Only a write that the shared resource has refused for its old fencing token. */
+        /* Log only writes that were rejected for a stale fencing token. */
         return !event->accepted;
     case EVENT_MEMBERSHIP:
-        /* The list of members matters only where the quorum is counted by it. */
+        /* The membership matters only if the quorum is based on it. */
         return self->header.elect.policy == QUORUM_ACTIVE;
     case EVENT_DROP:
         return event->message != MESSAGE_ACKNOWLEDGEMENT && drop_table[event->drop_reason].arrived;
     case EVENT_SEND:
-        /* Only where a node turns to the others directly, because the ring has failed it. */
+        /* Log only the direct requests that a node falls back to when the ring fails. */
         return event->direct && event->from == event->origin && event->copy_of == 0;
     case EVENT_DELIVER:
     case EVENT_BUSY:
@@ -111,8 +101,8 @@ static bool is_notable(const struct view *self, const struct event *event) {
     }
 }
 
-/* Does this event of a program deserve a line in the log?  It does if it tells something new,
- * such as another role or leader or a first lease, or if it sends a message that is not routine. */
+/* Returns true if this event of a program is logged: a change, such as a new role, leader or lease,
+ * or a message that is not routine. */
 static bool is_notable_for_program(const struct view *self, const struct event *event) {
     if (event->node >= self->nodes)
         return (event_info_of(event)->traits & IS_ROUTINE) == 0;
@@ -123,19 +113,19 @@ static bool is_notable_for_program(const struct view *self, const struct event *
         return event->explanation[0] != '\0' ||
                !text_equal(self->reported[event->node].role, event->role_name);
     case EVENT_LEASE:
-        /* TIME_NEVER: the program leads without a lease, which its role has told already.
-         * Renewals are not shown, but it is news when it gives its lease up or has one again. */
+        /* TIME_NEVER means leading without a lease, which the role already shows.  Renewals are not
+         * logged, but giving up a lease and regaining one are. */
         return event->lease_until_us != TIME_NEVER &&
                (!node->has_led || state_denies_lease(node) || event->lease_until_us <= event->t_us);
     case EVENT_FOLLOW:
-        /* Following itself is told by its role, and following nobody is not shown. */
+        /* Following itself is implied by the role, and following nobody is not shown. */
         return event->leader != event->node && event->leader < self->nodes &&
                event->leader != node->follows;
     case EVENT_SEND:
         return event->copy_of == 0 && !event->routine &&
                !view_is_routine(self, event->from, event->message_type, event->t_us);
     case EVENT_VOTERS:
-        /* A node that only joins the others' view of the voters has nothing to tell. */
+        /* Do not log a node that merely adopts the others' list of voters. */
         return !set_is_empty(event->voters) &&
                (!set_equal(event->voters, state_voters(self->state)) ||
                 !set_is_empty(event->next_voters));
@@ -146,8 +136,8 @@ static bool is_notable_for_program(const struct view *self, const struct event *
     }
 }
 
-/* Is the event a repetition of the one in this line of the log, so that the line can count it?
- * `is_program` says that the nodes are programs, whose repetitions may differ in their terms. */
+/* Returns true if the event repeats this log line.  Repetitions by programs may differ in their
+ * terms. */
 static bool repeats(const struct view_line *line, const struct event *event, bool is_program) {
     const struct event *logged = &line->event;
     if (event_info_of(logged) != event_info_of(event) || logged->node != event->node)
@@ -168,7 +158,7 @@ static bool repeats(const struct view_line *line, const struct event *event, boo
     case EVENT_SEND:
         if (!is_program)
             return logged->message == event->message;
-        /* The same broadcast to one more node, or a later one to a node that had it before. */
+        /* The same broadcast to one more node, or a later broadcast to a previous receiver. */
         return text_equal(logged->message_type, event->message_type) &&
                (event->t_us == logged->t_us || set_has(line->to, event->to));
     case EVENT_DROP:
@@ -180,32 +170,30 @@ static bool repeats(const struct view_line *line, const struct event *event, boo
     }
 }
 
-/* Adds the event to the log if it is worth reading.  A candidate without a quorum tries again
- * and again; one line counts such repetitions, so that nothing else scrolls away.  What is sent
- * to several nodes at once is one line, too. */
+/* Adds the event to the log if it is notable.  Repetitions, such as the retries of a candidate
+ * without a quorum, are counted in one line, and so is a broadcast. */
 static void log_event(struct view *self, const struct event *event) {
     const bool is_program = self->header.subject->runs_command;
     if (!(is_program ? is_notable_for_program(self, event) : is_notable(self, event)))
         return;
 
-    /* Look for a recent line that the event repeats.  The repetitions of several nodes
-     * interleave, so it need not be the last.  The limit is a matter of taste: beyond it a
-     * repetition only gets a new line. */
+    /* Search the recent lines, since the repetitions of several nodes interleave.  The limit is
+     * arbitrary: beyond it a repetition just gets a new line. */
     for (int age = 0; age < view_log_count(self) && age < 24; age++) {
         /* The line that view_log_at() returns, but not const. */
         struct view_line *line = &self->log[view_log_at(self, age) - self->log];
         const struct event *old = &line->event;
 
-        /* Among programs, do not look back past a line that changes the situation: an event without
-         * a node (a command, say) or a new leader. */
+        /* For programs, stop at a line that changes the situation: an event without a node, such as
+         * a command, or a new leader. */
         if (is_program &&
             (old->node >= self->nodes || (old->kind == EVENT_ROLE && old->role == ROLE_LEADER)))
             break;
         if (!repeats(line, event, is_program))
             continue;
 
-        /* A repetition counts as one more time, except that within one instant messages and all
-         * events of a program count once.  A program's message then adds its receiver. */
+        /* Within one instant, messages and all events of a program count only once; a program's
+         * message then just adds its receiver. */
         if (event->t_us > line->last_us || (!is_program && event->kind != EVENT_SEND))
             line->repeat_count++;
         else if (is_program && event->kind == EVENT_SEND)
@@ -226,8 +214,7 @@ static void log_event(struct view *self, const struct event *event) {
 
 enum { MESSAGE_WEIGHT = 4096 }; /* of one new message; large, so that it can decay in integers */
 
-/* Counts a program's message of the type `name` in a moving average: each message makes all
- * earlier ones count 1/DECAY less.  A new type takes the place of the rarest one. */
+/* Counts a message type in an exponential moving average.  A new type replaces the rarest one. */
 static void count_message_type(struct view *self, const char *name) {
     enum { DECAY = 64 };
     struct view_message_type *found = NULL, *least = self->type;
@@ -261,13 +248,13 @@ bool view_is_routine(const struct view *self, uint8_t from, const char *type, in
            sent_us > self->state->node[from].changed_us;
 }
 
-/* A program begins each life as a follower, and the trace tells only what changes. */
+/* A program starts each incarnation as a follower, and the trace records only changes. */
 static const char *current_role(const struct view *self, const struct view_report *report) {
     const bool is_implied = report->role[0] == '\0' && self->state->subject->speaks_node_protocol;
     return is_implied ? role_names[ROLE_FOLLOWER] : report->role;
 }
 
-/* Keeps what a program reports with this event.  A restart clears all but the stored value. */
+/* Records what a program reports with this event.  A restart clears all but the stored value. */
 static void record_report(struct view *self, const struct event *event) {
     struct view_report *report = &self->reported[event->node];
     switch (event->kind) {
@@ -327,12 +314,12 @@ bool view_has_message_in_flight(const struct view *self, int64_t now_us) {
     return false;
 }
 
-/* Keeps the last dropped messages for display, except those that were replaced or had already
- * done their job.  A message that is delivered and then ignored is no longer in flight at its
- * DROP, so the last delivery is kept in `last_delivered`. */
+/* Records dropped messages for display, except superseded and redundant ones.  A message that is
+ * delivered and then ignored is no longer in flight at its EVENT_DROP, so the last delivery is
+ * saved. */
 static void record_arrival(struct view *self, const struct event *event) {
     const enum drop_reason reason = event->drop_reason;
-    /* `last_delivered` may be another message, and has the id 0 until the first delivery. */
+    /* last_delivered may be another message, and has id 0 until the first delivery. */
     const struct state_message *flight = state_message(self->state, event->id);
     if (flight == NULL)
         flight = &self->last_delivered;
@@ -345,18 +332,18 @@ static void record_arrival(struct view *self, const struct event *event) {
                reason != DROP_OVERTAKEN && reason != DROP_UNANSWERED &&
                reason != DROP_NOT_FOLLOWER) {
         if (self->drop_count == VIEW_DROPS_MAX)
-            /* When the list is full, the oldest makes way. */
+            /* Evict the oldest entry. */
             memmove(self->drops, self->drops + 1,
                     (size_t)--self->drop_count * sizeof self->drops[0]);
         self->drops[self->drop_count++] = (struct view_drop){ *flight, reason };
     }
 }
 
-/* ---- the clients on the two sides of a cut ---- */
+/* ---- simulated clients ---- */
 
-/* Returns the leader that could commit a write on this side of a cut with this event, or
- * NODE_NONE.  A leader with leases commits when it gets one, by a quorum of this side if votes
- * are known.  A leader without leases commits whenever the state holds it to be `able`. */
+/* Returns the leader that could commit a write on this side with this event, or NODE_NONE.  A
+ * leader with leases commits when it gets one, from a quorum of this side if votes are known.  A
+ * leader without leases commits whenever the state says that it can. */
 static uint8_t find_committer(const struct state *before, const struct event *event,
                               struct node_set side) {
     if (event->kind == EVENT_LEASE && event->lease_until_us != TIME_NEVER) {
@@ -370,9 +357,7 @@ static uint8_t find_committer(const struct state *before, const struct event *ev
     return able != NODE_NONE && before->node[able].lease_until_us == TIME_NEVER ? able : NODE_NONE;
 }
 
-/* Advances the two imaginary clients.  Each sends one write when a cut is made, which a leader
- * on its side acknowledges as soon as it can commit.  After healing, if both writes were
- * acknowledged, the one on the side that did not keep its leader is lost. */
+/* Advances the simulated clients; see struct side_clients. */
 static void update_clients(struct side_clients *self, const struct state *before,
                            const struct event *event) {
     const bool both =
@@ -436,8 +421,7 @@ void view_on_event(struct view *self, const struct event *event) {
         text_copy(self->error, sizeof self->error, event->detail);
         self->error_us = event->t_us;
     } else if (event->kind == EVENT_VIOLATION && event->property < PROPERTY_COUNT) {
-        /* An `expected` violation is not counted, but may still be the first, whose detail is
-         * kept. */
+        /* An expected violation is not counted, but may still be recorded as the first. */
         struct view_property *property = &self->property[event->property];
         property->unexpected += !event->expected;
         self->violations += !event->expected;

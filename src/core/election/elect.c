@@ -1,24 +1,20 @@
-/* The built-in election: one function for each rule, and elect_step(), which applies them in
- * turn.
+/* The built-in election: one function per rule, and elect_step(), which applies them.
  *
- * It is Raft's election with pre-votes and leases, but its messages travel round a ring.  The
- * node that creates a message is its origin.  Each node that agrees adds itself to message.votes
- * and sends it one hop further, until it returns to its origin, which counts the votes.
+ * This is Raft's election with pre-votes and leases, but messages travel around a ring.  The node
+ * that creates a message is its origin.  Each node that agrees adds itself to message.votes and
+ * forwards the message one hop, until it returns to the origin, which counts the votes.
  *
- * A pre-vote asks who would be free to vote, and changes no term.  If several nodes try, the
- * better one, which has the lower number, survives (Chang and Roberts).  A heartbeat is vote
- * request and lease renewal in one: a quorum of votes on it makes its origin the leader for a
- * time L from when it was sent.  A vote also binds the voter to vote for no other node for a time
- * P, which is longer than L; after that the voter is free.  So there are never two leases at
- * once.  A release tells the voters that their leader has resigned.
+ * A pre-vote asks which nodes could vote, without changing any term.  Among competing nodes, the
+ * one with the highest priority (lowest ID) wins, as in Chang-Roberts.  A heartbeat is both vote
+ * request and lease renewal: a quorum of votes makes its origin the leader for the lease time L,
+ * counted from when it was sent.  A voter may not vote for another node for the vote timeout P,
+ * which is longer than L, so leases never overlap.  A resignation releases the votes early.
  *
- * The other timers are H between heartbeats, E between pre-votes, and TH, the timeout of a hop.
- * All times are on the node's own clock.  The rules have the numbers of `ringleader list
- * rules`.
+ * The other timers are the heartbeat interval H, the pre-vote interval E and the hop timeout TH.
+ * All times are on the node's local clock.  Rule numbers match `ringleader list rules`.
  *
- * To read the real protocol, take every broken(step, RULE_...) as false: `--break` uses it to
- * remove one safeguard and show what goes wrong.  Under the policy QUORUM_NONE, the textbook
- * ring, no votes are counted.
+ * To read the real protocol, treat every broken(step, RULE_...) as false: `--break` uses these to
+ * disable one safeguard.  Under QUORUM_NONE, the textbook ring, votes are not counted.
  */
 #include "core/election/elect.h"
 
@@ -35,7 +31,7 @@
 
 const char *const role_names[ROLE_COUNT] = { "follower", "candidate", "leader" };
 
-/* What every rule needs during one step: the node, its inputs, and where its effects go. */
+/* The arguments shared by all rules during one step. */
 struct step_context {
     struct elect *self;
     const struct elect_config *config;
@@ -44,12 +40,11 @@ struct step_context {
     struct effects *out;
 };
 
-/* Is this safeguard switched off by `--break`?  In the real protocol none is. */
+/* Returns true if `--break` has disabled this safeguard. */
 static bool broken(const struct step_context *step, enum rule rule) {
     return rule_is_broken(step->config->broken, rule);
 }
 
-/* Has the node's last vote ended, so that it may vote for any node? */
 static bool can_vote(const struct step_context *step) {
     return elect_can_vote(step->self, step->now_us);
 }
@@ -59,45 +54,41 @@ static bool is_quorum(const struct step_context *step, struct node_set votes) {
                           votes);
 }
 
-/* May a node bypass the ring (rule 8)?  In the textbook ring it never does. */
+/* Returns true if nodes may bypass the ring (rule 8). */
 static bool can_broadcast(const struct elect_config *config) {
     return config->policy != QUORUM_NONE && !rule_is_broken(config->broken, RULE_DIRECT_MESSAGES);
 }
 
-/* Has another node been granted a lease in our term, or in a later one?  Only the policy
- * `active` must ask: its membership changes, so two quorums need not have a node in common whose
- * single vote would prevent that.  If the greatest granted term is that of our own lease, we may
- * renew it. */
+/* Returns true if another node was granted a lease in our term or a later one.  Only the policy
+ * `active` needs this check, because quorums of different memberships need not intersect.  We may
+ * still renew our own lease if its term is the highest granted. */
 static bool term_is_taken(const struct step_context *step) {
     const uint32_t granted = step->membership.granted_term;
     return step->config->policy == QUORUM_ACTIVE && !broken(step, RULE_GRANTED_TERM) &&
            step->self->hard_state.term <= granted && step->self->lease_term != granted;
 }
 
-/* Returns the next term.  Terms saturate instead of wrapping, so that no message can make one
- * fall. */
+/* Terms saturate instead of wrapping, so that no message can make a term decrease. */
 static uint32_t next_term(uint32_t term) {
     return term == UINT32_MAX ? term : term + 1;
 }
 
 /* ---- effects ------------------------------------------------------------- */
 
-/* Appends an effect to the output of the step, and returns it for the caller to fill in. */
+/* Appends an effect and returns it for the caller to fill in. */
 static struct effect *emit(const struct step_context *step) {
     REQUIRE(step->out->count < EFFECTS_MAX);
     return &step->out->items[step->out->count++];
 }
 
-/* Reports that a message ends at this node without its effect, and why. */
 static void emit_drop(const struct step_context *step, struct message message,
                       enum drop_reason reason) {
-    /* Our own message has no hop number if it never went on the ring: then nothing is dropped. */
+    /* Our own message has no hop number if it was never sent, so there is nothing to drop. */
     if (message.from == step->self->id && message.hop == 0)
         return;
     *emit(step) = (struct effect){ .kind = EFFECT_DROP, .message = message, .drop_reason = reason };
 }
 
-/* Reports the node's role and term, after one of them has changed. */
 static void emit_role(const struct step_context *step, enum reason reason) {
     const struct elect *self = step->self;
     *emit(step) = (struct effect){
@@ -105,7 +96,7 @@ static void emit_role(const struct step_context *step, enum reason reason) {
     };
 }
 
-/* Sets the term and the vote, and has them stored before any later message of this step is sent. */
+/* Sets the term and vote, and requests that they be stored before any later send. */
 static void persist(const struct step_context *step, uint32_t term, uint8_t voted_for) {
     step->self->hard_state = (struct hard_state){ .term = term, .voted_for = voted_for };
     *emit(step) = (struct effect){ .kind = EFFECT_PERSIST, .hard_state = step->self->hard_state };
@@ -121,7 +112,6 @@ static void emit_vote(const struct step_context *step, enum effect_kind kind, en
                                    .until_us = self->vote_until_us };
 }
 
-/* Returns when a vote that is given now ends: after P. */
 static int64_t vote_expiry_us(const struct step_context *step) {
     const struct timers *timers = &step->config->timers;
     if (broken(step, RULE_LEASE_WITHIN_VOTES))
@@ -129,7 +119,7 @@ static int64_t vote_expiry_us(const struct step_context *step) {
     return step->now_us + timers->vote_timeout_us;
 }
 
-/* Makes a candidate or a leader a follower, without a lease.  Term, vote and its expiry stay. */
+/* Gives up any lease.  The term, the vote and its expiry are unchanged. */
 static void become_follower(const struct step_context *step, enum reason reason) {
     struct elect *self = step->self;
     if (self->role == ROLE_FOLLOWER)
@@ -146,17 +136,16 @@ static void become_follower(const struct step_context *step, enum reason reason)
 
 /* ---- rule 7: hops ---------------------------------------------------------- */
 
-/* Returns the node after `after` on the ring that is to get a message of `origin`.  Absent
- * nodes, which are known to be dead, are skipped.  The result is this node itself if its own
- * message has completed the round, and NODE_NONE if no node is left: a message never goes beyond
- * its origin. */
+/* Returns the first node after `after` that should receive a message from `origin`, skipping absent
+ * nodes.  Returns this node if its own message has completed the ring, and NODE_NONE if no node is
+ * left: a message never passes its origin. */
 static uint8_t next_target(const struct step_context *step, uint8_t after, uint8_t origin) {
     const uint8_t id = step->self->id;
     /* Without skipping, only the direct neighbour is ever tried. */
     if (broken(step, RULE_HOP_SKIP))
         return after == id ? step->config->next[id] : NODE_NONE;
     if (after == origin && after != id)
-        return NODE_NONE; /* the origin itself did not answer */
+        return NODE_NONE; /* the origin itself timed out */
 
     uint8_t target = step->config->next[after];
     while (target != id && target != origin && set_has(step->membership.absent, target)) {
@@ -164,7 +153,7 @@ static uint8_t next_target(const struct step_context *step, uint8_t after, uint8
     }
 
     if (target != id && set_has(step->membership.absent, target))
-        return NODE_NONE; /* a dead origin */
+        return NODE_NONE; /* the origin is down */
     return target;
 }
 
@@ -175,7 +164,6 @@ int64_t elect_hop_timeout_us(const struct elect *self, const struct timers *time
     return wait_us;
 }
 
-/* Stops waiting for the hop at index `index`, and zeroes the entry that becomes free. */
 static void remove_pending_hop(struct elect *self, int index) {
     for (int i = index; i + 1 < self->pending_hop_count; i++)
         self->pending_hops[i] = self->pending_hops[i + 1];
@@ -183,16 +171,14 @@ static void remove_pending_hop(struct elect *self, int index) {
     self->pending_hops[self->pending_hop_count] = (struct pending_hop){ 0 };
 }
 
-/* Sends a message to the node `to` under a new hop number, and waits for the acknowledgement
- * until the timeout of a hop. */
+/* Sends a message to `to` with a new hop number and starts the hop timeout. */
 static void send_hop(const struct step_context *step, struct message message, uint8_t to) {
     struct elect *self = step->self;
     message.from = self->id;
     message.hop = ++self->last_hop;
     message.hop_sent_us = step->now_us;
 
-    /* forward() keeps at most one hop for each kind and origin, and PENDING_HOPS_MAX allows for
-     * that. */
+    /* forward() keeps at most one pending hop per kind and origin. */
     REQUIRE(self->pending_hop_count < PENDING_HOPS_MAX);
     self->pending_hops[self->pending_hop_count++] =
         (struct pending_hop){ .message = message,
@@ -202,9 +188,8 @@ static void send_hop(const struct step_context *step, struct message message, ui
     *emit(step) = (struct effect){ .kind = EFFECT_SEND, .to = to, .message = message };
 }
 
-/* Rule 7: sends a message to the next node after `after` on the ring, or drops it if none is
- * left.  Returns true if nothing was sent because the message is our own and has completed its
- * round; the caller must then handle its return. */
+/* Rule 7: sends a message to the next node after `after`, or drops it if none is left.  Returns
+ * true if our own message has completed the ring instead; the caller must then process it. */
 static bool send_to_next(const struct step_context *step, struct message message, uint8_t after) {
     const uint8_t to = next_target(step, after, message.origin);
     if (to == step->self->id)
@@ -217,9 +202,9 @@ static bool send_to_next(const struct step_context *step, struct message message
     return false;
 }
 
-/* Does the message `new` make the unacknowledged message `old` obsolete?  It does if both have
- * one origin and one kind.  A release also replaces the heartbeats that it ends, or the next
- * node could learn of a resignation and vote for that leader afterwards. */
+/* Returns true if `new` makes the unacknowledged message `old` obsolete: both have the same origin
+ * and kind.  A resignation also supersedes earlier heartbeats, or the next node could vote for a
+ * leader after learning that it resigned. */
 static bool supersedes(const struct message *new, const struct message *old) {
     if (new->origin != old->origin)
         return false;
@@ -228,9 +213,8 @@ static bool supersedes(const struct message *new, const struct message *old) {
     return new->kind == old->kind || (is_resignation && old->term <= new->term);
 }
 
-/* Sends a message on along the ring, and gives up the unacknowledged ones that it makes
- * obsolete.  Returns true if it is our own and is back at once, because all other nodes are
- * absent. */
+/* Forwards a message along the ring and drops the pending hops that it supersedes.  Returns true if
+ * the message is our own and all other nodes are absent. */
 static bool forward(const struct step_context *step, struct message message) {
     struct elect *self = step->self;
     for (int i = 0; i < self->pending_hop_count;) {
@@ -243,8 +227,8 @@ static bool forward(const struct step_context *step, struct message message) {
         remove_pending_hop(self, i);
         emit_drop(step, old, DROP_SUPERSEDED);
 
-        /* A silent node sends no timely answer to end the backoff.  If each message is replaced
-         * before its wait ends, that node is never skipped, and only rule 8 could get past it. */
+        /* An unresponsive node never resets the backoff.  If every message were superseded before
+         * its timeout, that node would never be skipped, and only rule 8 could bypass it. */
         if (self->backoff > 0 && !can_broadcast(step->config))
             self->backoff--;
     }
@@ -254,12 +238,12 @@ static bool forward(const struct step_context *step, struct message message) {
 
 void elect_handle_ack(struct elect *self, const struct timers *timers, const struct message *ack,
                       int64_t now_us) {
-    /* An acknowledgement echoes the hop_sent_us of its hop, so both times are on our clock. */
+    /* An acknowledgement echoes the send time of its hop, so both times are on our clock. */
     const int64_t rtt_us = now_us - ack->hop_sent_us;
     const int64_t wait_us = elect_hop_timeout_us(self, timers);
 
-    /* If the answer took longer than we wait, the links are slower than the timers assume.
-     * Double the wait, up to about H, or every node would send every message twice. */
+    /* A late acknowledgement means that links are slower than the timers assume.  Double the
+     * timeout, up to about H, or every message would be sent twice. */
     if (rtt_us <= timers->hop_timeout_us)
         self->backoff = 0;
     else if (rtt_us > wait_us && wait_us < timers->heartbeat_us)
@@ -273,10 +257,10 @@ void elect_handle_ack(struct elect *self, const struct timers *timers, const str
     }
 }
 
-/* ---- rule 8: directly --------------------------------------------------------- */
+/* ---- rule 8: broadcast ---- */
 
-/* Rule 8: our last message did not get round the ring, so send this one to all nodes at once,
- * without acknowledgements.  A pre-vote does not go to better nodes, which would refuse it. */
+/* Rule 8: sends a message directly to all nodes, without acknowledgements, because the last one did
+ * not complete the ring.  Pre-votes skip higher-priority nodes, which would reject them. */
 static void broadcast(const struct step_context *step, struct message message) {
     const uint8_t id = step->self->id;
     message.direct = true;
@@ -291,10 +275,11 @@ static void broadcast(const struct step_context *step, struct message message) {
     }
 }
 
-/* Sends another node's message on along the ring, or back to its origin if it came directly. */
+/* Forwards another node's message along the ring, or returns it to its origin if it came
+ * directly. */
 static void relay(const struct step_context *step, struct message message) {
     if (!message.direct) {
-        (void)forward(step, message); /* true only of our own messages */
+        (void)forward(step, message); /* only true for our own messages */
         return;
     }
 
@@ -302,8 +287,8 @@ static void relay(const struct step_context *step, struct message message) {
     *emit(step) = (struct effect){ .kind = EFFECT_SEND, .to = message.origin, .message = message };
 }
 
-/* Adds a direct answer to those that have come before, and puts all their votes into *message.
- * It does nothing for a message from the ring, or if we no longer collect answers. */
+/* Merges a direct reply into the collected votes and copies the total to *message.  No-op for a
+ * ring message or if we are no longer collecting votes. */
 static void collect_votes(const struct step_context *step, struct message *message) {
     struct elect *self = step->self;
     if (!message->direct || set_is_empty(self->collected_votes))
@@ -313,23 +298,21 @@ static void collect_votes(const struct step_context *step, struct message *messa
     message->votes = self->collected_votes;
 }
 
-/* Has every node that is not known to be dead agreed to our last message? */
+/* Returns true if every node that is not absent supports our last message. */
 static bool all_have_voted(const struct step_context *step) {
     const struct node_set all = set_minus(set_all(step->config->nodes), step->membership.absent);
     return set_is_empty(set_minus(all, step->self->collected_votes));
 }
 
-/* ---- rules 2 and 4: our own message is back ----------------------------------- */
+/* ---- rules 2 and 4: our own message has returned ---- */
 
-/* Is there a term left in which the node can vote for itself?  Terms saturate, so there is none
- * once it has voted for another node in the last one. */
+/* Returns false only if the term has saturated and the node voted for another node in it. */
 static bool may_vote_for_itself(const struct elect *self) {
     return self->hard_state.term < UINT32_MAX || self->hard_state.voted_for == self->id;
 }
 
-/* Rule 2: our own pre-vote is back, or a direct answer to it.  If a quorum is free to vote for
- * us, and we are still a free follower that has not given way to a better node, become a
- * candidate in the next term. */
+/* Rule 2: handles our own pre-vote, or a direct reply to it.  Becomes a candidate in the next term
+ * if a quorum supports us and we are still a follower that can vote and has not yielded. */
 static void on_own_pre_vote(const struct step_context *step, struct message message) {
     struct elect *self = step->self;
     if (self->role == ROLE_FOLLOWER)
@@ -342,11 +325,11 @@ static void on_own_pre_vote(const struct step_context *step, struct message mess
     } else if (set_is_empty(self->collected_votes)) {
         emit_drop(step, message, DROP_YIELDED);
     } else if (!broken(step, RULE_PRE_VOTE_QUORUM) && !is_quorum(step, message.votes)) {
-        /* A direct answer is not lost: it counts together with those that follow. */
+        /* Direct replies accumulate, so this one is not dropped. */
         if (!message.direct)
             emit_drop(step, message, DROP_NO_QUORUM);
     } else {
-        /* The ring works, so the first heartbeat need not be sent directly. */
+        /* The ring works, so the first heartbeat need not be broadcast. */
         if (!message.direct)
             self->collected_votes = SET_EMPTY;
 
@@ -359,8 +342,7 @@ static void on_own_pre_vote(const struct step_context *step, struct message mess
     }
 }
 
-/* Makes the node the leader until the time lease_us, or renews its lease.  `votes` is the
- * quorum. */
+/* Acquires or renews the lease until `lease_us`.  `votes` is the quorum. */
 static void grant_lease(const struct step_context *step, int64_t lease_us, struct node_set votes) {
     struct elect *self = step->self;
     self->lease_until_us = lease_us;
@@ -377,9 +359,9 @@ static void grant_lease(const struct step_context *step, int64_t lease_us, struc
                                    .votes = votes };
 }
 
-/* Rule 4: our own heartbeat is back, or a direct answer to it.  With the votes of a quorum in
- * our term it grants or renews the lease.  The lease counts from the sending, for no voter's
- * vote began before that.  If message.need asks for a higher term, move to that term. */
+/* Rule 4: handles our own heartbeat, or a direct reply to it.  A quorum in our term grants or
+ * renews the lease.  The lease counts from the send time, because no vote can be older.  Also moves
+ * to a higher term if a voter needs it. */
 static void on_own_heartbeat(const struct step_context *step, struct message message) {
     struct elect *self = step->self;
     const int64_t lease_start_us =
@@ -391,19 +373,18 @@ static void on_own_heartbeat(const struct step_context *step, struct message mes
         return;
     }
 
-    /* Is it our latest heartbeat?  That one was sent H before the next is due. */
+    /* Our latest heartbeat was sent H before the next one is due. */
     const bool in_my_term = message.term == self->hard_state.term || broken(step, RULE_REPLY_TERM);
     const bool is_latest = in_my_term && message.sent_us + step->config->timers.heartbeat_us ==
                                              self->next_heartbeat_us;
 
-    /* A term in which another node has led is of no use: we need the one after it. */
+    /* Another node has led in this term, so we need a later one. */
     if (in_my_term && term_is_taken(step) && message.needed_term <= step->membership.granted_term) {
         message.needed_term = next_term(step->membership.granted_term);
         reason = REASON_TERM_TAKEN;
     }
 
-    /* Count the votes.  Unless `collected_votes` is emptied, rule 5 sends the next heartbeat
-     * directly. */
+    /* Count the votes.  Unless collected_votes is cleared, rule 5 broadcasts the next heartbeat. */
     if (is_latest)
         collect_votes(step, &message);
     const bool has_quorum = is_quorum(step, message.votes) || broken(step, RULE_REPLY_QUORUM);
@@ -418,7 +399,7 @@ static void on_own_heartbeat(const struct step_context *step, struct message mes
     } else if (term_is_taken(step)) {
         emit_drop(step, message, DROP_SPENT_TERM);
     } else if (!has_quorum) {
-        /* A direct answer is not lost: it counts together with those that follow. */
+        /* Direct replies accumulate, so this one is not dropped. */
         if (!message.direct)
             emit_drop(step, message, DROP_NO_QUORUM);
     } else if (lease_us <= step->now_us) {
@@ -431,18 +412,17 @@ static void on_own_heartbeat(const struct step_context *step, struct message mes
         grant_lease(step, lease_us, message.votes);
     }
 
-    /* Whether or not we lead now, take the term that a voter needs, and vote for ourselves in
-     * it. */
+    /* Leader or not, move to the term that a voter needs and vote for ourselves in it. */
     if (message.needed_term > self->hard_state.term) {
         persist(step, message.needed_term, self->id);
         emit_role(step, reason);
-        /* The heartbeats in flight are useless now, and free nodes may soon start a pre-vote. */
+        /* Heartbeats in flight are now stale, and other nodes may soon start a pre-vote. */
         if (!broken(step, RULE_TERM_AT_ONCE))
             self->next_heartbeat_us = step->now_us;
     }
 }
 
-/* Handles a message that has returned to us, its origin.  A release needs nothing more. */
+/* Handles a message that has returned to its origin.  A resignation needs no action. */
 static void on_own_message(const struct step_context *step, struct message message) {
     if (message.kind == MESSAGE_PRE_VOTE)
         on_own_pre_vote(step, message);
@@ -450,34 +430,32 @@ static void on_own_message(const struct step_context *step, struct message messa
         on_own_heartbeat(step, message);
 }
 
-/* ---- rules 2 and 3: messages of others ---------------------------------------- */
+/* ---- rules 2 and 3: messages from other nodes ---- */
 
-/* Will the node's next pre-vote be sent directly?  It will if a pre-vote has brought no leader
- * since the node last voted, for then the ring may be broken. */
+/* Returns true if the next pre-vote is broadcast: an earlier one since the last vote produced no
+ * leader, so the ring may be broken. */
 static bool is_retry(const struct elect *self, const struct elect_config *config) {
     return self->last_pre_vote_us != TIME_PAST && can_broadcast(config);
 }
 
-/* Returns how much longer than the best node this one waits before a pre-vote, so that the best
- * one wins when all start together.  A direct pre-vote is decided within TH; then the next node
- * may try. */
+/* Returns this node's pre-vote delay, staggered so that the highest-priority node wins when all
+ * start together.  A broadcast pre-vote is decided within TH, so retries are TH apart. */
 static int64_t slot_us(const struct elect *self, const struct elect_config *config) {
     const struct timers *timers = &config->timers;
     return self->id * (is_retry(self, config) ? timers->hop_timeout_us : timers->stagger_us);
 }
 
-/* A better node's pre-vote has arrived: withdraw our own, and put off the next one so that the
- * better node can win.  We wait for E, as if we had just started a pre-vote ourselves. */
+/* Withdraws our pre-vote in favour of a higher-priority node, and postpones the next one by E. */
 static void yield_to_candidate(const struct step_context *step, struct message message) {
     struct elect *self = step->self;
 
-    /* In the textbook ring every node tries. */
+    /* In the textbook ring no node yields. */
     if (step->config->policy == QUORUM_NONE || broken(step, RULE_GIVE_WAY))
         return;
 
     int64_t pre_vote_us = step->now_us;
-    /* A direct pre-vote after a failed one gets only TH, or a better node that keeps failing
-     * would hold us back for ever.  This cancels what elect_pre_vote_deadline() adds. */
+    /* On a broadcast retry, wait only TH, or a higher-priority node that keeps failing would block
+     * us forever.  This cancels the delay that elect_pre_vote_deadline() adds. */
     if (message.direct && self->last_pre_vote_us != TIME_PAST) {
         pre_vote_us += step->config->timers.hop_timeout_us -
                        step->config->timers.pre_vote_interval_us - slot_us(self, step->config);
@@ -497,16 +475,16 @@ int64_t elect_pre_vote_grace_us(const struct elect_config *config, uint8_t id, e
     if (config->policy == QUORUM_NONE)
         return 0;
 
-    /* The votes for a dead leader expire in the order in which its last heartbeat went round, and
-     * the first pre-vote follows right behind.  If it travels any faster than that heartbeat did,
-     * it meets votes that are about to expire.  They need not stop it, since the request for votes
-     * comes a round later.  Safety is not affected: rule 3 has no grace period. */
+    /* Votes for a failed leader expire in ring order, and the first pre-vote follows close behind.
+     * If it travels faster than the last heartbeat did, it meets votes that are about to expire.
+     * These need not block it, because the vote request comes a round later.  Safety is unaffected:
+     * rule 3 has no grace period. */
     return (config->nodes - 1) * config->timers.hop_us;
 }
 
-/* Rule 2: another node's pre-vote arrives.  Support it and pass it on if we are free, or about to
- * be, and its origin is better than we are, or if we have just resigned.  Otherwise it ends here,
- * so that of several pre-votes only the best gets round the ring. */
+/* Rule 2: handles another node's pre-vote.  Supports and relays it if our vote has (nearly) expired
+ * and either the origin has higher priority or we have just resigned.  Otherwise drops it, so that
+ * only the highest-priority pre-vote completes the ring. */
 static void on_pre_vote(const struct step_context *step, struct message message) {
     struct elect *self = step->self;
     const bool has_priority = message.origin < self->id || self->resigned;
@@ -522,7 +500,7 @@ static void on_pre_vote(const struct step_context *step, struct message message)
         if (has_priority)
             yield_to_candidate(step, message);
         message.votes = set_with(message.votes, self->id);
-        /* The trace tells whether the origin is better, or goes first only because we resigned. */
+        /* Record in the trace whether the origin has priority only because we resigned. */
         message.reason = message.origin > self->id && self->resigned ? REASON_YIELDS_AFTER_RESIGNING
                                                                      : REASON_HIGHER_PRIORITY;
         if (can_vote_in_time && !can_vote(step))
@@ -531,10 +509,9 @@ static void on_pre_vote(const struct step_context *step, struct message message)
     }
 }
 
-/* Rule 3: decides whether to vote for the origin of a heartbeat.  A node votes again for the
- * node that it last voted for, unless the term is lower; for any other only if it is free and
- * the term is higher.  Returns the reason, of which REASON_VOTE_STILL_VALID and REASON_LOW_TERM
- * mean no. */
+/* Rule 3: decides whether to vote for the origin of a heartbeat.  A node renews its vote unless the
+ * term is lower.  It votes for a different node only if its vote has expired and the term is
+ * higher.  Returns the reason; see reason_rejects_vote(). */
 static enum reason decide_vote(const struct step_context *step, struct message message) {
     const struct hard_state current = step->self->hard_state;
     const bool is_same_candidate = message.origin == current.voted_for;
@@ -543,7 +520,7 @@ static enum reason decide_vote(const struct step_context *step, struct message m
         return REASON_VOTE_RENEWED;
     if (can_vote(step) && message.term > current.term)
         return REASON_NEW_VOTE;
-    /* The real protocol refuses from here on; only a broken rule can still give the vote. */
+    /* From here on, only a broken rule can grant the vote. */
     if (broken(step, RULE_TERM_ORDER) && (is_same_candidate || can_vote(step)))
         return REASON_ANY_TERM;
     if (!can_vote(step))
@@ -553,12 +530,12 @@ static enum reason decide_vote(const struct step_context *step, struct message m
     return is_second ? REASON_SECOND_VOTE : REASON_LOW_TERM;
 }
 
-/* Votes for the origin of a heartbeat in its term: stores the vote, is bound by it for P, and
- * follows that node.  Whatever this node was trying to become itself is over. */
+/* Votes for the origin of a heartbeat: persists the vote, restarts the vote timeout and becomes its
+ * follower. */
 static void vote_for(const struct step_context *step, struct message message) {
     struct elect *self = step->self;
     const struct hard_state vote = { .term = message.term, .voted_for = message.origin };
-    /* Every vote is reported, but EFFECT_FOLLOW only if it is more than a renewal. */
+    /* Every vote is reported, but EFFECT_FOLLOW is omitted for a renewal. */
     const bool follows_already = self->is_following && !can_vote(step) &&
                                  self->hard_state.term == vote.term &&
                                  self->hard_state.voted_for == vote.voted_for;
@@ -581,11 +558,11 @@ static void vote_for(const struct step_context *step, struct message message) {
         emit_vote(step, EFFECT_FOLLOW, message.reason);
 }
 
-/* Rule 3: another node's heartbeat arrives.  Add our vote if we may, and pass it on along the
- * ring even if not, for the others may still make a quorum. */
+/* Rule 3: handles another node's heartbeat.  Relays it even without our vote, because the other
+ * nodes may still form a quorum. */
 static void on_heartbeat(const struct step_context *step, struct message message) {
     struct elect *self = step->self;
-    /* Without quorums there can be two leaders; the worse one yields. */
+    /* Without quorums there can be two leaders; the lower-priority one steps down. */
     if (step->config->policy == QUORUM_NONE && message.origin < self->id) {
         become_follower(step, REASON_BETTER_LEADER);
     }
@@ -596,36 +573,36 @@ static void on_heartbeat(const struct step_context *step, struct message message
         message.votes = set_with(message.votes, self->id);
     } else if ((can_vote(step) || broken(step, RULE_HIGHER_TERM_WHEN_FREE)) &&
                !broken(step, RULE_HIGHER_TERM)) {
-        /* Only our term is in the way: tell the origin which term would get our vote. */
+        /* Only the term prevents our vote, so report the term that we need. */
         const uint32_t needed_term = next_term(self->hard_state.term);
         if (message.needed_term < needed_term)
             message.needed_term = needed_term;
     } else if (message.direct) {
-        return; /* nothing to answer */
+        return; /* no reply needed */
     }
 
     relay(step, message);
 }
 
-/* ---- giving up, and rule 9: handing over --------------------------------------- */
+/* ---- stepping down, and rule 9: resignation ---- */
 
-/* Stops leading, or asking for votes.  The node's vote for itself protected its own lease,
- * which no heartbeat in flight can grant any more.  So it may vote for others at once, but it
- * starts a pre-vote no sooner than that vote would have ended. */
+/* Stops being a leader or candidate.  The node's vote for itself only protected its own lease,
+ * which can no longer be granted.  It may therefore vote for others immediately, but starts no
+ * pre-vote before that vote would have expired. */
 static void step_down(const struct step_context *step, enum reason reason) {
     struct elect *self = step->self;
     become_follower(step, reason);
     if (broken(step, RULE_RELEASE))
         return;
     if (!can_vote(step))
-        /* elect_pre_vote_deadline() adds E to this, which gives the end of the vote. */
+        /* elect_pre_vote_deadline() adds E back. */
         self->last_pre_vote_us = self->vote_until_us - step->config->timers.pre_vote_interval_us;
 
     self->vote_until_us = step->now_us;
 }
 
-/* Rule 9: a leader that is asked to resign steps down, and sends a release round the ring so
- * that its voters need not wait for their votes to end. */
+/* Rule 9: steps down and sends a resignation around the ring, so that voters need not wait for
+ * their votes to expire. */
 static void on_resign(const struct step_context *step) {
     struct elect *self = step->self;
     if (self->role != ROLE_LEADER)
@@ -641,9 +618,9 @@ static void on_resign(const struct step_context *step) {
     (void)forward(step, message); /* true only if there is no other node */
 }
 
-/* Rule 9: another node's resignation arrives.  It ends our vote for that node if we gave it in the
- * release's term or before, because that node's next term is higher (unless terms have
- * saturated).  A vote for a later term stays in force, however late the resignation arrives. */
+/* Rule 9: handles another node's resignation.  Releases our vote for that node if it was cast in
+ * the resignation's term or earlier, because the node's next term is higher (unless terms have
+ * saturated).  A delayed resignation never releases a vote from a later term. */
 static void on_resignation(const struct step_context *step, struct message message) {
     struct elect *self = step->self;
     const bool is_covered = self->hard_state.term <= message.term && message.term < UINT32_MAX;
@@ -651,7 +628,8 @@ static void on_resignation(const struct step_context *step, struct message messa
     if (!can_vote(step) && self->hard_state.voted_for == message.origin &&
         (is_covered || broken(step, RULE_RELEASE_TERM))) {
         message.reason = REASON_RELEASED;
-        /* Dated back by one slot, so that the second best node starts its pre-vote at once. */
+        /* Backdate by one slot, so that the node with the second-highest priority starts its
+         * pre-vote immediately. */
         self->vote_until_us = step->now_us - step->config->timers.stagger_us;
         emit_vote(step, EFFECT_RELEASE, REASON_RELEASED);
     }
@@ -661,12 +639,12 @@ static void on_resignation(const struct step_context *step, struct message messa
 
 /* ---- inputs ----------------------------------------------------------------- */
 
-/* Handles a message from another node: acknowledges the hop, and applies the rule for its kind. */
+/* Acknowledges a message from another node and dispatches on its kind. */
 static void on_message(const struct step_context *step, struct message message) {
     const uint8_t id = step->self->id;
     const uint8_t nodes = step->config->nodes;
 
-    /* Every input is legal, so a malformed message is ignored. */
+    /* Ignore malformed messages. */
     if (message.from >= nodes || message.from == id || message.origin >= nodes)
         return;
 
@@ -682,7 +660,7 @@ static void on_message(const struct step_context *step, struct message message) 
         return;
     }
 
-    /* Acknowledge the hop even if the message is then refused: silence would mean we are dead. */
+    /* Acknowledge even a message that is then rejected, or the sender would consider us down. */
     if (!message.direct) {
         *emit(step) = (struct effect){ .kind = EFFECT_SEND,
                                        .to = message.from,
@@ -703,9 +681,8 @@ static void on_message(const struct step_context *step, struct message message) 
         on_resignation(step, message);
 }
 
-/* Rule 7, the timeout: if a hop was not acknowledged in time, skip the silent node and try the
- * one after it.  One step handles one such hop, the first in the order of pending_hop_precedes().
- */
+/* Rule 7: on a hop timeout, skips the unresponsive node and tries its successor.  Handles one hop
+ * per step, in the order of pending_hop_precedes(). */
 static void on_time(const struct step_context *step) {
     struct elect *self = step->self;
     int index = -1;
@@ -731,7 +708,7 @@ static void on_time(const struct step_context *step) {
 
 /* ---- rules 6, 5, 1 ------------------------------------------------------------ */
 
-/* Rule 6: a leader steps down when its lease ends, and a candidate when it has won none within
+/* Rule 6: a leader steps down when its lease expires, and a candidate if it gets no lease within
  * L. */
 static void rule_6_step_down(const struct step_context *step) {
     const struct elect *self = step->self;
@@ -743,8 +720,7 @@ static void rule_6_step_down(const struct step_context *step) {
     }
 }
 
-/* Rule 5: every H a candidate or leader votes for itself, is bound by that for P, and sends a
- * heartbeat that asks for the votes of the others. */
+/* Rule 5: every H, a candidate or leader renews its vote for itself and sends a heartbeat. */
 static void rule_5_heartbeat(const struct step_context *step) {
     struct elect *self = step->self;
     if (self->role == ROLE_FOLLOWER || step->now_us < self->next_heartbeat_us)
@@ -763,15 +739,15 @@ static void rule_5_heartbeat(const struct step_context *step) {
                                      .term = self->hard_state.term,
                                      .sent_us = step->now_us };
 
-    /* `collected_votes` is still set if our last message did not get round the ring with a quorum.
-     * Then ask directly, and try the ring as well only once all nodes have answered. */
+    /* collected_votes is non-empty if our last message did not complete the ring with a quorum.  In
+     * that case broadcast, and also retry the ring once all nodes have replied. */
     const bool use_broadcast = can_broadcast(step->config) && !set_is_empty(self->collected_votes);
     const bool on_ring = !use_broadcast || all_have_voted(step);
     self->collected_votes = set_of(self->id);
     if (use_broadcast)
         broadcast(step, message);
 
-    /* If nothing went on the ring, count our own vote now: it may be a quorum by itself. */
+    /* If nothing was sent on the ring, count our own vote now: it may be a quorum by itself. */
     if (!on_ring || forward(step, message))
         on_own_heartbeat(step, message);
 }
@@ -787,8 +763,8 @@ int64_t elect_pre_vote_deadline(const struct elect *self, const struct elect_con
     return deadline_us + slot_us(self, config);
 }
 
-/* Rule 1: a follower that has not voted for a while starts a pre-vote, round the ring or, if one
- * has failed before, directly. */
+/* Rule 1: a follower whose vote has expired starts a pre-vote, on the ring or, on a retry, by
+ * broadcast. */
 static void rule_1_pre_vote(const struct step_context *step) {
     struct elect *self = step->self;
     if (self->role != ROLE_FOLLOWER || step->now_us < elect_pre_vote_deadline(self, step->config))
@@ -814,12 +790,12 @@ static void rule_1_pre_vote(const struct step_context *step) {
     else if (!forward(step, message))
         return;
 
-    /* Nothing went on the ring.  If the node is a quorum by itself, it wins in this very step. */
+    /* Nothing was sent on the ring.  If the node is a quorum by itself, it wins in this step. */
     on_own_pre_vote(step, message);
     rule_5_heartbeat(step);
 }
 
-/* ---- the step ------------------------------------------------------------------ */
+/* ---- entry points ---- */
 
 void elect_start(struct elect *self, const struct elect_config *config, uint8_t id,
                  struct hard_state hard_state, uint32_t hop_start, int64_t now_us,
@@ -829,8 +805,7 @@ void elect_start(struct elect *self, const struct elect_config *config, uint8_t 
     out->count = 0;
     const bool storage_lost = rule_is_broken(config->broken, RULE_STABLE_STORAGE);
 
-    /* A node that has ever voted must keep a vote that it may have given just before the
-     * crash. */
+    /* A node that has ever voted must honour a vote that it may have cast just before the crash. */
     const bool must_wait = hard_state.voted_for != NODE_NONE &&
                            !rule_is_broken(config->broken, RULE_WAIT_AFTER_REVIVE);
     *self = (struct elect){
@@ -843,14 +818,12 @@ void elect_start(struct elect *self, const struct elect_config *config, uint8_t 
         .last_pre_vote_us = TIME_PAST,
         .candidate_since_us = TIME_PAST,
         .next_heartbeat_us = TIME_PAST,
-        /* The caller chooses where hop numbers go on, so that an acknowledgement from before a
-         * crash matches no new hop. */
         .last_hop = hop_start,
     };
     if (!storage_lost)
         return;
 
-    /* Only with stable storage broken on purpose: the stored term and vote are erased, too. */
+    /* `stable-storage` is broken: erase the stored term and vote too. */
     const struct step_context step = {
         .self = self, .config = config, .now_us = now_us, .out = out
     };
@@ -866,7 +839,7 @@ void elect_step(struct elect *self, const struct elect_config *config, const str
                                        .now_us = input->now_us,
                                        .out = out };
 
-    /* This comes first, so that a leader that resumes after its lease cannot renew it. */
+    /* Must come first, so that a leader that resumes after its lease expired cannot renew it. */
     rule_6_step_down(&step);
 
     switch (input->kind) {

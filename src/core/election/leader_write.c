@@ -1,4 +1,4 @@
-/* When a leader writes to the shared resource, and which writes the resource accepts. */
+/* Scheduling and fencing of the leader's writes. */
 #include "core/election/leader_write.h"
 
 #include "core/base/time.h"

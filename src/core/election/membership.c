@@ -1,9 +1,7 @@
-/* The membership: the nodes that count for a quorum under the policy `active`.
+/* The queue of membership changes.
  *
- * A killed node leaves and a revived node joins, but not at once.  Each change waits in the queue
- * `pending` until it is ready and the membership delay, the least time between two changes, is
- * over.  So a lease spans at most one change, and quorums that are one change apart have a node in
- * common.
+ * Changes are spaced by the membership delay, so a lease spans at most one change.  Quorums that
+ * are one change apart always intersect.
  */
 #include "core/election/membership.h"
 
@@ -26,7 +24,6 @@ void membership_init(struct membership_manager *self, uint8_t nodes, const struc
     };
 }
 
-/* Takes the change at index `index` out of the queue, and zeroes the entry that becomes free. */
 static void pending_remove(struct membership_manager *self, int index) {
     for (int i = index; i + 1 < self->pending_count; i++)
         self->pending[i] = self->pending[i + 1];
@@ -34,8 +31,8 @@ static void pending_remove(struct membership_manager *self, int index) {
     self->pending[self->pending_count] = (struct membership_change){ 0 };
 }
 
-/* Queues a change, unless it is queued already or would change nothing.  If the opposite change
- * for that node is still queued, the two cancel each other. */
+/* Queues a change unless it is a duplicate or a no-op.  Opposite changes for one node cancel
+ * out. */
 static void queue_change(struct membership_manager *self, struct membership_change change) {
     for (int i = 0; i < self->pending_count; i++) {
         if (self->pending[i].node != change.node)
@@ -48,7 +45,7 @@ static void queue_change(struct membership_manager *self, struct membership_chan
     if (set_has(self->members, change.node) == change.is_join)
         return;
 
-    /* The loop above keeps the queue at one change for each node. */
+    /* The queue holds at most one change per node. */
     REQUIRE(self->pending_count < NODES_MAX);
     self->pending[self->pending_count++] = change;
 }
@@ -62,7 +59,6 @@ void membership_on_revive(struct membership_manager *self, uint8_t node, int64_t
                                                    .ready_us = now_us + self->join_delay_us });
 }
 
-/* Returns the earliest time for the next change; the first one need not wait. */
 static int64_t earliest_change_us(const struct membership_manager *self) {
     return self->changed_us == TIME_PAST ? TIME_PAST : self->changed_us + self->change_delay_us;
 }
@@ -99,7 +95,6 @@ int64_t membership_next_change_us(const struct membership_manager *self) {
     return time_max(ready_us, earliest_change_us(self));
 }
 
-/* Returns the nodes that wait to join or, if `is_join` is false, to leave. */
 static struct node_set pending_set(const struct membership_manager *self, bool is_join) {
     struct node_set set = SET_EMPTY;
     for (int i = 0; i < self->pending_count; i++) {

@@ -1,4 +1,4 @@
-/* The names of the kinds of message. */
+/* Names of the message kinds. */
 #include "core/election/message.h"
 
 #define X(symbol, name) name,

@@ -1,4 +1,4 @@
-/* The table of the rules of the protocol, in words for people. */
+/* The table of protocol rule descriptions. */
 #include "core/election/protocol.h"
 
 #define X(symbol, name, condition, action, function) { name, condition, action, function },

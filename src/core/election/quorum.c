@@ -1,4 +1,4 @@
-/* When votes are a quorum. */
+/* Quorum arithmetic and the search for a fully connected quorum. */
 #include "core/election/quorum.h"
 
 #include "core/base/node.h"
@@ -24,9 +24,8 @@ bool quorum_reached(enum quorum_policy policy, uint8_t nodes, struct node_set me
     return is_majority_of(voters(policy, nodes, members), votes);
 }
 
-/* Searches for a majority of `eligible` in which all nodes reach each other.  The `chosen` nodes
- * do so already, and each of `others` is connected with all of them; blocked[i] is whom node i
- * does not reach.  It tries with and without the first of `others`. */
+/* Searches recursively for a fully connected majority of `eligible`.  The `chosen` nodes are fully
+ * connected, and each of `others` is connected to all of them. */
 static bool can_become_quorum(struct node_set eligible, const struct node_set blocked[],
                               struct node_set chosen, struct node_set others) {
     if (!is_majority_of(eligible, set_union(chosen, others)))
@@ -36,7 +35,7 @@ static bool can_become_quorum(struct node_set eligible, const struct node_set bl
 
     const uint8_t first = set_first(others);
     const struct node_set rest = set_without(others, first);
-    /* Of the rest, keep those that `first` reaches and that reach it. */
+    /* Keep the remaining nodes that are connected to `first` in both directions. */
     struct node_set mutual = set_minus(rest, blocked[first]);
 
     for (uint8_t other = 0; other < NODES_MAX; other++) {

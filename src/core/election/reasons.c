@@ -1,4 +1,4 @@
-/* The tables of the reasons for decisions and for dropped messages. */
+/* The tables of decision reasons and drop reasons. */
 #include "core/election/reasons.h"
 
 #define X(symbol, rule, description) { rule, description },

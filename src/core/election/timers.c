@@ -1,5 +1,4 @@
-/* The timers of the built-in election: their defaults, the inequalities between them, and the
- * bounds on recovery that follow.  election/timers.h defines the letters. */
+/* Timer defaults, inequalities and recovery bounds.  See election/timers.h for the symbols. */
 #include "core/election/timers.h"
 
 #include "core/base/node.h"
@@ -8,7 +7,7 @@
 #include "core/base/time.h"
 #include "core/election/quorum.h"
 
-/* Returns value * num / den, rounded up.  It works in two parts, so that no product overflows. */
+/* Returns value * num / den, rounded up, without overflowing the product. */
 static int64_t scale_up(int64_t value, int64_t num, int64_t den) {
     return value / den * num + (value % den * num + den - 1) / den;
 }
@@ -24,20 +23,19 @@ struct timers timers_derive(uint8_t nodes, enum quorum_policy policy,
     const int64_t rho = requested->drift_ppm;
     struct timers timers = *requested;
 
-    /* A hop's timeout covers the way there and back, with a margin and a floor for a busy
-     * machine. */
+    /* The hop timeout covers a round trip, with a margin and a minimum for busy machines. */
     if (timers.hop_us == 0)
         timers.hop_us = US_PER_MS;
     if (timers.hop_timeout_us == 0)
         timers.hop_timeout_us = time_max(timers.hop_us * 5 / 2, 25 * US_PER_MS);
 
-    /* A round takes a hop for each node, and a timeout for each dead node that a quorum can
-     * spare. */
+    /* A round takes one hop per node, plus one timeout per failed node that the quorum
+     * tolerates. */
     const int64_t skipped = policy == QUORUM_MAJORITY ? time_max(1, (nodes - 1) / 2) : nodes - 1;
     timers.ring_us = nodes * timers.hop_us + skipped * timers.hop_timeout_us;
 
-    /* A lease outlasts one lost heartbeat, and a vote on a fast clock a lease on a slow one.
-     * H and E must cover a round of the ring; twice R leaves a margin. */
+    /* A lease must survive one lost heartbeat, and a vote on a fast clock must outlast a lease on a
+     * slow clock.  H and E must cover one round; 2R leaves a margin. */
     if (timers.heartbeat_us == 0)
         timers.heartbeat_us = time_max(2 * timers.ring_us, 100 * US_PER_MS);
     if (timers.lease_us == 0)
@@ -47,7 +45,7 @@ struct timers timers_derive(uint8_t nodes, enum quorum_policy policy,
 
     if (timers.pre_vote_interval_us == 0)
         timers.pre_vote_interval_us = 2 * timers.ring_us;
-    /* These two cannot be chosen, like R above. */
+    /* Not configurable. */
     timers.stagger_us = 2 * US_PER_MS;
     timers.leader_write_us = timers.heartbeat_us;
     return timers;
@@ -98,11 +96,10 @@ int64_t timers_duration_us(const struct timers *self, struct duration duration) 
         [DURATION_PRE_VOTE_INTERVAL] = self->pre_vote_interval_us,
         [DURATION_RING] = self->ring_us,
     };
-    /* The amount may be at most a thousand times the timer. */
     REQUIRE(duration.unit < DURATION_UNIT_COUNT && duration.amount <= 1000 * 1000);
 
     const int64_t us = unit_us[duration.unit];
-    /* In two parts, so that no product overflows. */
+    /* Split the product to avoid overflow. */
     return us / 1000 * duration.amount + us % 1000 * duration.amount / 1000;
 }
 
@@ -133,7 +130,7 @@ void timers_explain(const struct timers *self, enum timer_inequality inequality,
             continue;
         }
 
-        /* Ticks are the model checker's steps of time.  They are shown to one decimal. */
+        /* Ticks are the model checker's time steps.  Print one decimal. */
         const int64_t tenths = value->us * 10 / tick_us;
         text_addf(out, "%s tick%s", short_decimal(tenths, 10).data, tenths == 10 ? "" : "s");
     }

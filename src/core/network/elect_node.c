@@ -1,10 +1,9 @@
-/* The built-in election as a kind of node.
+/* Feeds inputs to elect_step() and performs its effects: sends messages, stores the term and vote,
+ * and emits events.
  *
- * elect_step() is a pure function; this file feeds it and performs its effects: it sends the
- * messages, stores term and vote, and emits events for the trace.  It also keeps the membership
- * (`active`), and carries the leader's periodic writes to a shared resource that checks their
- * fencing tokens.  Only the quorum policy `active` counts votes by the membership; the others use
- * it just to skip dead nodes.
+ * Also maintains the membership and carries the leader's writes to the fenced resource.  Only the
+ * quorum policy `active` counts votes by the membership; the others use it to skip nodes that are
+ * down.
  */
 #include "core/network/elect_node.h"
 
@@ -27,12 +26,12 @@
 #include "core/trace/command.h"
 #include "core/trace/event.h"
 
-/* Hop numbers of two lives of a node start far apart; any odd number will do. */
+/* Distance between the first hop numbers of two incarnations; any odd number will do. */
 enum { HOP_NUMBER_SPACING = 1000003 };
 
-/* ---- the membership ----------------------------------------------------------------- */
+/* ---- membership ---- */
 
-/* Emits the membership as it is now, if the quorum policy counts by it. */
+/* Emits the current membership, if the quorum policy uses it. */
 static void emit_membership(struct network *self) {
     struct event event;
     if (self->config.policy != QUORUM_ACTIVE)
@@ -41,9 +40,8 @@ static void emit_membership(struct network *self) {
     network_emit(self, &event);
 }
 
-/* Catches up on the membership under the policies where it has no events.  Each change is made
- * as of the time when it was due, however late we look, so that a replay gets the same
- * membership. */
+/* Catches up on membership changes under the policies that emit no membership events.  Each change
+ * is applied as of its due time, so that a replay gets the same membership. */
 static void update_membership_silently(struct network *self) {
     if (self->config.policy == QUORUM_ACTIVE)
         return;
@@ -58,8 +56,8 @@ void network_update_membership(struct network *self) {
         emit_membership(self);
 }
 
-/* Tells the membership that a node was killed or revived.  There is an event even if the change
- * has to wait, for the event also shows who is joining or leaving. */
+/* Reports a kill or revival to the membership manager.  Emits an event even if the change is
+ * delayed, because the event also lists joining and leaving nodes. */
 static void change_membership(struct network *self, uint8_t node) {
     update_membership_silently(self);
     const struct membership_manager before = self->membership;
@@ -69,7 +67,7 @@ static void change_membership(struct network *self, uint8_t node) {
         membership_on_kill(&self->membership, node, self->now_us);
 
     network_update_membership(self);
-    /* If a change was made, it had its event.  Otherwise one is needed if the queue has changed. */
+    /* An applied change has already had its event; a queued change still needs one. */
     if (self->membership.version == before.version &&
         self->membership.pending_count != before.pending_count)
         emit_membership(self);
@@ -77,7 +75,7 @@ static void change_membership(struct network *self, uint8_t node) {
 
 /* ---- steps -------------------------------------------------------------------------- */
 
-/* The election knows its unacknowledged messages by hop number, but events need their ids. */
+/* Maps the hop numbers of unacknowledged messages to the IDs that events use. */
 struct attempts {
     int count;
     struct attempt {
@@ -86,7 +84,7 @@ struct attempts {
     } items[PENDING_HOPS_MAX + EFFECTS_MAX];
 };
 
-/* Returns the id and receiver of the message that was sent with this hop number.  It must exist. */
+/* Returns the ID and receiver of the message with this hop number, which must exist. */
 static struct envelope find_attempt(const struct attempts *self, uint32_t hop) {
     for (int i = self->count - 1; i >= 0; i--) {
         if (self->items[i].hop == hop)
@@ -95,11 +93,11 @@ static struct envelope find_attempt(const struct attempts *self, uint32_t hop) {
     UNREACHABLE();
 }
 
-/* Emits the event for an effect of this node, if it has one.  `envelope` names the message that
- * an EFFECT_DROP is about. */
+/* Emits the event for an effect, if it has one.  `envelope` identifies the message of an
+ * EFFECT_DROP. */
 static void emit_effect(struct network *self, uint8_t node, const struct effect *effect,
                         struct envelope envelope) {
-    /* Events name the version of the membership only where votes are counted by it; 0 is none. */
+    /* Events carry a membership version only if votes are counted by it; 0 means none. */
     const uint32_t version = self->config.policy == QUORUM_ACTIVE ? self->membership.version : 0;
     struct event event;
     if (make_event_effect(&event, self->now_us, effect, node, &self->node[node].clock, version,
@@ -107,8 +105,8 @@ static void emit_effect(struct network *self, uint8_t node, const struct effect 
         network_emit(self, &event);
 }
 
-/* Gives a node one input, and performs the effects in their order.  `frame` is the message of an
- * INPUT_MESSAGE, and else NULL. */
+/* Runs one step of a node and performs its effects in order.  `frame` is NULL except for
+ * INPUT_MESSAGE. */
 static void step(struct network *self, uint8_t node, enum input_kind kind,
                  const struct frame *frame) {
     struct network_node *state = &self->node[node];
@@ -116,7 +114,7 @@ static void step(struct network *self, uint8_t node, enum input_kind kind,
     struct effects effects;
     REQUIRE(network_is_running(self, node));
 
-    /* Note the ids of the unacknowledged messages, before the step reorders or removes them. */
+    /* Save the IDs of the pending hops before the step reorders or removes them. */
     attempts.count = state->elect.pending_hop_count;
 
     for (int i = 0; i < attempts.count; i++) {
@@ -150,21 +148,21 @@ static void step(struct network *self, uint8_t node, enum input_kind kind,
             state->hard_state = effect->hard_state;
         if (effect->kind == EFFECT_LEASE) {
             state->votes = effect->votes;
-            /* The membership has to learn of each lease before any node takes its next step. */
+            /* The membership must record each lease before any node takes its next step. */
             membership_record_grant(&self->membership, effect->term);
         }
 
-        /* What is dropped is the frame that has just arrived, unless this node sent it. */
+        /* The dropped message is the incoming frame, unless this node sent it. */
         if (effect->kind == EFFECT_DROP && message->from == node)
             envelope = find_attempt(&attempts, message->hop);
         emit_effect(self, node, effect, envelope);
     }
 
-    /* Keep the ids of the messages that are unacknowledged now, for the next step. */
+    /* Save the IDs of the pending hops for the next step. */
     for (int i = 0; i < state->elect.pending_hop_count; i++)
         state->pending_hop_ids[i] =
             find_attempt(&attempts, state->elect.pending_hops[i].message.hop).id;
-    /* Assert the election's invariants, which need not hold if the user has switched off a rule. */
+    /* The invariants need not hold if a rule is broken. */
     if (self->config.broken.bits == 0)
         elect_check_invariants(&state->elect, &self->config);
 }
@@ -181,7 +179,7 @@ static int64_t next_local_us(const struct network *self, uint8_t node) {
     return elect_deadline(&self->node[node].elect, &self->config);
 }
 
-/* ---- the leader's work -------------------------------------------------------------- */
+/* ---- leader writes ---- */
 
 /* Sends a leader's write to the resource, where it arrives one hop later.  If too many are in
  * flight, the oldest arrives early. */
@@ -238,7 +236,7 @@ void network_deliver_write(struct network *self) {
     network_emit(self, &event);
 }
 
-/* ---- lives and commands ------------------------------------------------------------- */
+/* ---- lifecycle and commands ---- */
 
 /* Starts or revives a node from its stored term and vote, and completes and emits the START
  * `event`.  It always succeeds. */
@@ -256,23 +254,22 @@ static bool on_start(struct network *self, uint8_t node, struct event *event) {
     make_event_start(event, self->now_us, &state->elect, &state->clock,
                      event->revived ? START_REVIVED : START_FIRST);
     network_emit(self, event);
-    /* In its first life a node is a member from the beginning. */
+    /* The first incarnation is a member from the start. */
     if (event->revived)
         change_membership(self, node);
 
     return true;
 }
 
-/* After a kill, forgets the write in which the node was to pause, and lets it leave the
- * membership. */
+/* Cancels any `pause before-write` and removes the node from the membership. */
 static void on_stop(struct network *self, uint8_t node) {
     self->node[node].pause_armed = false;
     self->node[node].holds_write = false;
     change_membership(self, node);
 }
 
-/* Emits the node's running vote and lease again.  Events give their ends in cluster time, and
- * those have moved because the rate of the node's clock has changed. */
+/* Emits the node's current vote and lease again after a clock rate change, which moves their expiry
+ * in cluster time. */
 static void reemit_deadlines(struct network *self, uint8_t node) {
     const struct network_node *state = &self->node[node];
     const int64_t local_us = network_local_us(self, node);
@@ -287,18 +284,16 @@ static void reemit_deadlines(struct network *self, uint8_t node) {
                                   .until_us = state->elect.lease_until_us,
                                   .votes = state->votes };
 
-    /* A node that has never voted has nothing to restate. */
     if (!state->alive || state->elect.hard_state.voted_for == NODE_NONE)
         return;
-    /* Only a vote that still binds (the node is not free) and a lease that runs are repeated. */
     if (!elect_can_vote(&state->elect, local_us))
         emit_effect(self, node, &vote, (struct envelope){ 0 });
     if (elect_is_leader(&state->elect, local_us))
         emit_effect(self, node, &lease, (struct envelope){ 0 });
 }
 
-/* Does what a command means to the election, after the ring has done its own part.  A node that
- * froze in the middle of a write sends that write when it resumes, however late. */
+/* Applies the election's part of a command.  A node paused before a write sends that write when it
+ * resumes, however late. */
 static void on_command(struct network *self, uint8_t node, const struct command *command) {
     struct network_node *state = &self->node[node];
     if (command->kind == COMMAND_PAUSE)

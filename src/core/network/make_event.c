@@ -1,4 +1,4 @@
-/* Builds the events of a trace from what happened in the built-in election or on a link. */
+/* Builds trace events for the built-in election and the network. */
 #include "core/network/make_event.h"
 
 #include <string.h>
@@ -113,8 +113,7 @@ bool make_event_effect(struct event *out, int64_t t_us, const struct effect *eff
     out->term = effect->term;
     if (effect->kind == EFFECT_ROLE || effect->kind == EFFECT_LEASE)
         out->membership_version = version;
-    /* For these three, the node that it has voted for is the one that the event is about: the
-     * candidate or leader to whom its vote is, or was, given. */
+    /* These events are about the node that holds, or held, the vote. */
     if (effect->kind == EFFECT_VOTE || effect->kind == EFFECT_FOLLOW ||
         effect->kind == EFFECT_RELEASE) {
         out->leader = effect->hard_state.voted_for;

@@ -1,5 +1,4 @@
-/* What happens to nodes of any kind: links and their faults, crashes, pauses and drifting
- * clocks. */
+/* Applies link faults, crashes, pauses and clock drift to nodes of any kind. */
 #include "core/network/network.h"
 
 #include <string.h>
@@ -21,7 +20,7 @@
 #include "core/trace/cuts.h"
 #include "core/trace/event.h"
 
-/* The nodes' clocks start far apart, so that a time taken from the wrong clock shows at once. */
+/* Node clocks start far apart, so that using the wrong clock is immediately visible. */
 #define CLOCK_SPACING_US INT64_C(7000003)
 /* A reordered message is held back by up to this many hop delays. */
 enum { REORDER_HOPS_MAX = 4 };
@@ -55,14 +54,14 @@ void network_emit_node(struct network *self, enum event_kind kind, uint8_t node)
 
 /* ---- messages ----------------------------------------------------------------------- */
 
-/* Emits the event of a frame that has a body.  The event gets the body's type and, for SEND,
- * its size and how it begins.  A body that is marked as unreported causes no event. */
+/* Emits a frame's event with the body's type and, for EVENT_SEND, its size and a prefix of its
+ * content. */
 static void emit_with_body(struct network *self, struct event *event, const struct body *body) {
     if (body->unreported)
         return;
 
     memcpy(event->message_type, body->type, sizeof event->message_type);
-    /* Routine packets are the steady traffic that views may leave out. */
+    /* Routine packets are background traffic that views may hide. */
     event->routine = body->routine;
 
     if (event->kind == EVENT_SEND) {
@@ -94,8 +93,8 @@ void network_drop(struct network *self, const struct frame *frame, uint8_t node,
     emit_frame(self, &event, frame->body);
 }
 
-/* Gives the frame its id, emits SEND, and hands it to the transport; it is dropped if it is
- * `lost` or the transport is full.  copy_of is the id of the frame that it duplicates, or 0. */
+/* Assigns an ID, emits EVENT_SEND and queues the frame; drops it if `lost` is set or the queue is
+ * full.  copy_of is the ID of the duplicated frame, or 0. */
 static void send_frame(struct network *self, struct frame *frame, uint64_t copy_of, bool lost) {
     const struct message *message = &frame->message;
     struct event event;
@@ -127,13 +126,12 @@ uint64_t network_send(struct network *self, uint8_t to, const struct message *me
         frame.reordered = rng_chance_ppm(self->rng, link->reorder_ppm);
 
         if (frame.reordered) {
-            /* Hold it back by 1 to span_us microseconds; rng_below() takes a 32-bit bound above
-             * 0. */
+            /* Delay by 1 to span_us microseconds.  rng_below() needs a positive 32-bit bound. */
             const int64_t span_us = time_min(REORDER_HOPS_MAX * hop_us, INT32_MAX);
             frame.due_us += rng_below(self->rng, span_us > 0 ? (uint32_t)span_us : INT32_MAX) + 1;
         } else {
-            /* Keep the order: it arrives no sooner than the frame before it, unless a cut has
-             * lost that one. */
+            /* FIFO order: arrive no earlier than the previous frame, unless a cut has dropped that
+             * frame. */
             if (link->generation == frame.generation)
                 frame.due_us = time_max(frame.due_us, link->last_due_us);
             link->last_due_us = frame.due_us;
@@ -171,7 +169,7 @@ bool network_receive(struct network *self, const struct frame *frame) {
     return true;
 }
 
-/* ---- time and lives ----------------------------------------------------------------- */
+/* ---- timers and lifecycle ---- */
 
 void network_run_timers(struct network *self, uint8_t node) {
     REQUIRE(network_is_running(self, node));
@@ -193,10 +191,9 @@ void network_start(struct network *self, uint8_t node) {
 
     make_event(&event, self->now_us, EVENT_START, node);
     event.revived = state->incarnations > 0;
-    state->alive = true; /* start() may look at it */
+    state->alive = true; /* start() may read it */
     state->alive = self->kind->start(self, node, &event);
-    /* The kind's start() has completed and emitted the event, or has failed; then no life
-     * counts. */
+    /* A failed start does not count as an incarnation. */
     state->incarnations += state->alive;
     state->is_wiped &= !state->alive;
 }
@@ -213,7 +210,7 @@ void network_kill(struct network *self, uint8_t node) {
     self->kind->stop(self, node);
 }
 
-/* ---- commands: a new fault gets its case in one of these two switches ---------------- */
+/* ---- commands: a new fault needs a case in one of these two switches ---- */
 
 bool network_set_links(struct network *self, const struct command *command) {
     if (cuts_apply(&self->cuts, command))
@@ -257,7 +254,7 @@ static void set_paused(struct network *self, uint8_t node, bool paused) {
     network_emit_node(self, paused ? EVENT_PAUSE : EVENT_RESUME, node);
 }
 
-/* Makes a node's wall clock jump, with a warning if it cannot go so far. */
+/* Steps a node's wall clock, and warns if the offset is clamped. */
 static void step_clock(struct network *self, uint8_t node, const struct command *command) {
     const int64_t before_us = self->node[node].clock_offset_us;
     const int64_t after_us = command_clock_offset_us(command, before_us);
@@ -292,7 +289,7 @@ void network_command(struct network *self, const struct command *command) {
             continue;
 
         switch (command->kind) {
-        case COMMAND_PAUSE: /* one in the middle of a write comes in network_leader_write() */
+        case COMMAND_PAUSE: /* network_leader_write() handles `before-write` */
             if (!command->before_write || !self->kind->has_leader_write)
                 set_paused(self, node, true);
             break;

@@ -1,9 +1,8 @@
-/* Judges `agreement`.  It asks for more than state_agreed_leader(), which tells whom the nodes
- * name: right after a fault they all still name the old leader, and that must not meet an
- * expectation.
+/* Evaluates `agreement`.  This is stricter than state_agreed_leader(): right after a fault all
+ * nodes still report the old leader, which must not satisfy an expectation.
  *
- * A silent node never tells whom it follows.  It is taken to agree only if it calls itself a
- * follower and has had the time to find the leader.
+ * A silent node never reports its leader.  It is assumed to agree only if it reports a follower
+ * role and has had time to find the leader.
  */
 #include "core/scenario/agreement.h"
 
@@ -17,7 +16,7 @@
 #include "core/trace/state.h"
 #include "core/trace/subject.h"
 
-/* Returns the nodes whose word counts. */
+/* Returns the nodes that have to agree. */
 static struct node_set relevant_nodes(const struct state *state, struct node_set among) {
     return set_intersect(state_must_know_leader(state, among), state_running(state));
 }
@@ -46,7 +45,7 @@ bool agreement_is_follower_role(const char *role) {
     return false;
 }
 
-/* Returns the asked nodes whose role says that they do not follow, or does not say that they do. */
+/* Returns the nodes in `relevant` that do not respond, or are silent and not in a follower role. */
 static struct node_set in_non_follower_role(const struct state *state, struct node_set relevant,
                                             int64_t now_us) {
     const struct node_set silent = state_non_reporting(state, now_us);
@@ -62,14 +61,14 @@ static struct node_set in_non_follower_role(const struct state *state, struct no
 }
 
 int64_t agreement_rejoined_us(const struct state *state, uint8_t node) {
-    /* A polled node often calls itself a follower as soon as its process runs, so it gets the time
-     * of a failover. */
+    /* A polled node often reports a follower role as soon as its process starts, so allow it the
+     * duration of a failover. */
     const int64_t grace_us = state->subject->is_polled ? state->elect.timers.vote_timeout_us
                                                        : state_propagation_us(state);
     return time_plus(state->node[node].revived_us, grace_us);
 }
 
-/* Returns the asked nodes that are silent, and were revived too recently to be taken to agree. */
+/* Returns the silent nodes in `relevant` that were revived too recently to be assumed to agree. */
 static struct node_set rejoining(const struct state *state, struct node_set relevant,
                                  int64_t now_us) {
     struct node_set found = set_intersect(relevant, state_non_reporting(state, now_us));
@@ -107,7 +106,7 @@ void agreement_add_caveat(const struct state *state, struct node_set among, int6
     if (set_is_empty(silent))
         return;
 
-    /* Name them, unless all but the leaders are silent. */
+    /* List the nodes, unless all followers are silent. */
     if (set_equal(silent, set_minus(relevant, state_leaders(state, now_us))))
         text_add(out, " (no node reports whom it follows)");
     else
@@ -115,7 +114,7 @@ void agreement_add_caveat(const struct state *state, struct node_set among, int6
                   short_set(silent).data);
 }
 
-/* Returns the asked nodes that tell whom they follow, and do not follow this leader. */
+/* Returns the nodes in `relevant` that are not silent and do not follow `leader`. */
 static struct node_set dissenting(const struct state *state, struct node_set relevant,
                                   uint8_t leader, int64_t now_us) {
     struct node_set found = set_minus(relevant, state_non_reporting(state, now_us));

@@ -1,4 +1,4 @@
-/* The condition `agreement`: whether the running nodes follow one leader, and who does not. */
+/* Evaluates the `agreement` condition: whether all running nodes follow the same leader. */
 #pragma once
 
 #include <stdbool.h>
@@ -8,30 +8,32 @@
 #include "core/base/text.h"
 #include "core/trace/state.h"
 
-/* Returns the nodes that can get news from the leader, directly or through awake nodes. */
+/* Returns the nodes that `leader` can reach, directly or through other awake nodes. */
 struct node_set agreement_reachable_from(const struct state *state, uint8_t leader);
-/* Is this word for a role one of the usual names of a follower?  "" is that of no report yet. */
+/* Returns true if `role` is a common name for a follower, or is "" (nothing reported yet). */
 bool agreement_is_follower_role(const char *role);
-/* Returns from when on a node that names no leader is taken to have rejoined after its revival. */
+/* Returns the time from which a revived node that reports no leader is assumed to have rejoined. */
 int64_t agreement_rejoined_us(const struct state *state, uint8_t node);
 
-/* Do all awake nodes of `among` follow one leader, which is awake and can reach them?  *recheck_us
- * is set to when time alone may change the answer for a silent node, or to TIME_NEVER. */
+/* Returns true if all awake nodes in `among` follow one leader that is awake and can reach them.
+ * Sets *recheck_us to the time at which the result may change without an event, or to
+ * TIME_NEVER. */
 bool agreement_holds(const struct state *state, struct node_set among, int64_t now_us,
                      int64_t *recheck_us);
 
-/* Adds " (...)" with the nodes that were only taken to agree, if there are any. */
+/* Appends " (...)" listing the nodes whose agreement was only assumed, if any. */
 void agreement_add_caveat(const struct state *state, struct node_set among, int64_t now_us,
                           struct text *out);
 
-/* Adds "; ..." for each reason why these nodes do not agree. */
+/* Appends "; ..." for each reason why the nodes in `among` do not agree. */
 void agreement_add_reasons(const struct state *state, struct node_set among, int64_t now_us,
                            struct text *out);
 
-/* A learner and its like are not asked, unless the condition has them by name.  Returns those of
- * `named` that do not follow the leader on which the others agree, or that it cannot reach. */
+/* Returns the non-voters in `named` that do not follow the agreed leader or are unreachable from
+ * it.  Learners and other non-voters count only if the condition names them. */
 struct node_set agreement_dissenting_non_voters(const struct state *state, struct node_set among,
                                                 struct node_set named, int64_t now_us);
-/* Adds them to the reasons, if there are any. */
+/* Appends "; not followed by ..." for the result of agreement_dissenting_non_voters(), unless it is
+ * empty. */
 void agreement_add_dissenting_non_voters(const struct state *state, struct node_set among,
                                          struct node_set named, int64_t now_us, struct text *out);

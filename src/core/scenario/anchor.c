@@ -1,4 +1,4 @@
-/* Keeps the leader from which the words for groups of nodes count.
+/* Tracks the leader to which group selectors are relative.
  *
  * A repair is a command that ends a fault: `revive`, `resume`, `heal`, `disk ... works`, `clock ...
  * resync`, or a delay, loss or drift of 0.
@@ -14,9 +14,9 @@
 #include "core/trace/state.h"
 #include "core/trace/voters.h"
 
-/* Do `leader`, `follower` and `store leader` mean whom an earlier fault has struck?  They do in a
- * repair, in a command that completes a `revive`, and in the `wipe` of `kill leader`, `wipe
- * leader`, `revive leader`. */
+/* Returns true if `leader`, `follower` and `store leader` refer to the target of an earlier fault.
+ * They do in a repair, in a command that completes a `revive`, and in the `wipe` of the sequence
+ * `kill leader`, `wipe leader`, `revive leader`. */
 static bool refers_to_earlier_target(const struct anchor *self, const struct command *command,
                                      const struct unresolved *selectors) {
     const struct command_info *info = command_info_of(command);
@@ -36,7 +36,7 @@ static bool refers_to_earlier_target(const struct anchor *self, const struct com
     return !set_is_empty(targeted) && set_is_empty(set_minus(targeted, self->down));
 }
 
-/* Does the command single out the leader by its name, or part it from other nodes? */
+/* Returns true if the command names the leader explicitly or partitions the cluster. */
 static bool targets_leader(const struct command *command, uint8_t leader, uint8_t nodes) {
     if (command_affects_links(command))
         return command->from == leader || command->to == leader;
@@ -78,7 +78,7 @@ uint8_t anchor_leader(const struct anchor *self, const struct state *state, int6
             return node;
     }
 
-    /* The anchor has been struck too, but it is the successor of those that are stale. */
+    /* The anchor was targeted too, but it is newer than the stale leaders. */
     const uint8_t anchor = set_first(set_intersect(self->node, state_leaders(state, now_us)));
     const bool is_competing = anchor != NODE_NONE && set_has(self->stale, leader) &&
                               state->node[anchor].lease_term == state->node[leader].lease_term;
@@ -102,12 +102,13 @@ void anchor_on_command(struct anchor *self, const struct command *command,
     if (is_follow_up)
         return;
 
-    /* The target of a command is not struck. */
+    /* The command's target argument is not affected by the fault. */
     struct unresolved targeted = *selectors;
     if (command_target_selector(command, selectors) != 0)
         targeted.selectors[NODE_LIST_TARGET] = 0;
 
-    /* While the anchor is cut off from the leader, the words go on meaning those two sides. */
+    /* While the anchor is partitioned from the leader, group selectors keep referring to the two
+     * sides of that partition. */
     const bool uses_leader = selectors_in_use(&targeted, 1u << SELECTOR_LEADER);
     if (uses_leader || targets_leader(command, leader, state->elect.nodes) ||
         (selectors_in_use(&targeted, SELECTORS_GROUP) && !set_has(self->partitioned, leader)))
@@ -126,7 +127,7 @@ void anchor_adjust_context(const struct anchor *self, const struct command *comm
     if (!refers_to_earlier_target(self, command, selectors))
         return;
 
-    /* A target is who has the role now. */
+    /* A target argument always resolves to the current holder of the role. */
     const uint16_t target = command_target_selector(command, selectors);
     if (!set_is_empty(self->targeted_leader) && target != 1u << SELECTOR_LEADER)
         context->leader = set_first(self->targeted_leader);

@@ -1,5 +1,5 @@
-/* Completion at the dashboard's prompt.  It has no grammar of its own: it runs the real parser on
- * the text before the word under the cursor, and offers what the parser wanted next. */
+/* Tab completion for the dashboard's prompt.  It runs the real parser on the text before the word
+ * under the cursor, and offers the tokens that the parser expected next. */
 #include "core/scenario/completion.h"
 
 #include <string.h>
@@ -43,15 +43,15 @@ void completion_find(enum syntax syntax, const char *text, size_t cursor, uint8_
     /* Settings are separated by commas, and only the last one matters. */
     const size_t from = settings ? word_start(text, cursor, ",") : 0;
 
-    /* The cursor's word begins after a blank or a sign that also separates words, as in `A B | C`,
-     * `A > B` or `quorum=none`. */
+    /* The word under the cursor starts after a blank or another separator, as in `A B | C`, `A > B`
+     * or `quorum=none`. */
     *out = (struct completions){ .start = word_start(text, cursor, settings ? " ,=+" : " \t|>") };
     if (memchr(text, '#', out->start) != NULL)
         return; /* the cursor is in a comment */
 
     reader_init(&in, text + from, out->start - from, nodes);
 
-    /* Only what the reader wants matters, so the results are thrown away. */
+    /* Only the expected tokens matter, so the parse results are discarded. */
     if (settings)
         (void)settings_read(&(struct settings){ 0 }, &in, 1);
     else if (syntax == SYNTAX_STATEMENT)
@@ -59,7 +59,7 @@ void completion_find(enum syntax syntax, const char *text, size_t cursor, uint8_
     else if (condition_read(&in, CONDITION_IN_WAIT, &statement.condition))
         (void)reader_end(&in);
 
-    /* Nothing fits if the text is wrong already before the cursor's word. */
+    /* Offer nothing if there is a syntax error before the word under the cursor. */
     if (reader_has_word(&in) || (in.failed && in.expected_count == 0))
         return;
 

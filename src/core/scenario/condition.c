@@ -1,10 +1,7 @@
-/* Conditions such as `leader in A B` or `lease < 200ms`: their syntax, whether they hold, and
- * why not.
+/* Parses, evaluates and explains conditions.
  *
- * A condition has up to two lists of nodes, WHO and AMONG (`in ...`).  Each consists of names,
- * and of words such as `leader` that are resolved when it is checked.  Its span is the D of `for
- * D` (it is then "lasting") or of `within D`.  A watch is the state of one wait for a condition;
- * `state` is the cluster as the events so far describe it.
+ * A condition has up to two node lists, WHO and AMONG (`in ...`).  Each consists of node names and
+ * of selectors such as `leader`, which are resolved at evaluation time.
  */
 #include "core/scenario/condition.h"
 
@@ -50,24 +47,24 @@ static const struct {
 };
 enum { STANDARD_ROLE_COUNT = COUNT_OF(roles) };
 
-/* Nodes that are polled are asked five times a second, so by then each has been asked anew. */
+/* Nodes are polled five times a second, so all roles are up to date after this time. */
 #define FRESH_ROLES_US (500 * US_PER_MS)
 
-enum { WHO, AMONG }; /* indexes into a condition's `words` */
+enum { WHO, AMONG }; /* indexes into condition.selectors */
 
-/* Does the condition have any name or word in this list, which is WHO or AMONG? */
+/* Returns true if `list` (WHO or AMONG) has any node name or selector. */
 static bool is_specified(const struct condition *self, int list) {
     return self->selectors.selectors[list] != 0 ||
            !set_is_empty(list == WHO ? self->who : self->among);
 }
 
-/* Is this a `role` condition that asks for exactly this status? */
+/* Returns true for a `role` condition that expects exactly `status`. */
 static bool expects_status(const struct condition *self, enum node_status status) {
     return self->kind == CONDITION_ROLE && self->custom_role[0] == '\0' &&
            roles[self->role].status == status;
 }
 
-/* Returns the standard role of which the condition's own word may be a misspelling, or NULL. */
+/* Returns the standard role of which the custom role may be a misspelling, or NULL. */
 static const char *nearest_role(const struct condition *self) {
     const char *names[STANDARD_ROLE_COUNT];
     for (int i = 0; i < STANDARD_ROLE_COUNT; i++)
@@ -132,8 +129,8 @@ const char *condition_unsupported_reason(const struct condition *self,
 
 /* ---- reading and printing -------------------------------------------------------------------- */
 
-/* Reads WHO: a node's name, or more than one if `several`, or else a single word.  A second word
- * is left alone, for in `role leader leader` it is the role.  Returns false if there is no WHO. */
+/* Reads WHO: one node name (or more if `several`), or a single selector.  A second selector is not
+ * consumed, because in `role leader leader` it is the role.  Returns false if there is no WHO. */
 static bool read_who(struct reader *in, bool several, struct condition *out) {
     uint8_t node;
     while ((several || set_is_empty(out->who)) && reader_node(in, &node))
@@ -146,8 +143,8 @@ static bool read_who(struct reader *in, bool several, struct condition *out) {
     return out->selectors.selectors[WHO] != 0;
 }
 
-/* Reads a role that is none of the standard ones.  A word is taken for that only in the place of
- * the role, before the span; so a mistake in the list of nodes keeps its own message. */
+/* Reads a non-standard role.  Only the last word before `for` or `within` qualifies, so that an
+ * error in the node list keeps its own message. */
 static bool read_custom_role(struct reader *in, struct condition *out) {
     struct reader ahead = *in;
     const char *word;
@@ -165,7 +162,7 @@ static bool read_custom_role(struct reader *in, struct condition *out) {
     return true;
 }
 
-/* Reads what follows the condition's keyword, according to the shape of out->kind. */
+/* Reads the arguments after the condition's keyword. */
 static bool read_arguments(struct reader *in, struct condition *out) {
     int64_t term;
     switch (condition_info_of(out)->arguments) {
@@ -202,7 +199,7 @@ static bool read_arguments(struct reader *in, struct condition *out) {
     case ARGUMENTS_LIMIT:
         return reader_word(in, "<") && reader_symbolic_duration(in, &out->limit);
     case ARGUMENTS_PROPERTY:
-        out->property = PROPERTY_COUNT; /* without a name, any property is meant */
+        out->property = PROPERTY_COUNT; /* any property */
         for (enum property i = 0; i < properties_in_use() && out->property == PROPERTY_COUNT; i++) {
             if (reader_word(in, property_name(i)))
                 out->property = i;
@@ -216,13 +213,12 @@ static bool read_arguments(struct reader *in, struct condition *out) {
     UNREACHABLE();
 }
 
-/* Reads the trailing `for D` or `within D`.  `in_expect` says that the condition belongs to an
- * `expect`, which alone may have `within`. */
+/* Reads the trailing `for D` or `within D`.  `within` is allowed only if `in_expect`. */
 static bool read_duration(struct reader *in, bool in_expect, struct condition *out) {
     if (reader_word_equals(in, "or"))
         return reader_fail_with(in, "conditions have no `or`: ask for one thing in each line");
 
-    /* `outage below D` has no span: it is decided by its limit. */
+    /* `outage below D` takes neither: its limit decides. */
     if (out->kind == CONDITION_OUTAGE)
         return true;
 
@@ -238,8 +234,7 @@ static bool read_duration(struct reader *in, bool in_expect, struct condition *o
         return out->has_default_duration || reader_symbolic_duration(in, &out->duration);
     }
 
-    /* `never leader` without `for` keeps a span of 0, which means endless.  So `for 0` is
-     * refused. */
+    /* A duration of 0 encodes `never leader` without `for`, so `for 0` is rejected. */
     if (condition_has(out, IS_INVARIANT)) {
         out->is_sustained = true;
         if (!reader_word(in, "for"))
@@ -266,14 +261,14 @@ static bool read_duration(struct reader *in, bool in_expect, struct condition *o
                             "`within` and `for` need a line each: first wait, then let it hold");
 }
 
-/* Returns the nth condition's words if it may stand in this place, and otherwise "". */
+/* Returns the keyword of the nth condition if it is allowed in `place`, and otherwise "". */
 static const char *keyword_in(enum condition_place place, int nth) {
     const struct condition_info *info = subjects_condition(nth);
     return place == CONDITION_IN_EXPECT || (info->flags & EXPECT_ONLY) == 0 ? info->keyword : "";
 }
 
-/* Reads the words of any condition.  Returns its number for subjects_condition(), or -1.  Several
- * may begin with the same word, such as `no`, so that one is read on its own. */
+/* Reads a condition's keyword and returns its index for subjects_condition(), or -1.  The first
+ * word is read separately, because several keywords share one, such as `no`. */
 static int read_keyword(struct reader *in, enum condition_place place) {
     struct text first = text_local(STATEMENT_MESSAGE_BYTES);
     text_add_n(&first, in->text + in->word_start, in->word_end - in->word_start);
@@ -311,8 +306,7 @@ bool condition_read(struct reader *in, enum condition_place place, struct condit
     }
 
     uint8_t node;
-    /* `A leads` is another way to write `leader A`.  A node's name is one letter long, and the
-     * current word reaches from in->at to in->end. */
+    /* `A leads` is an alias of `leader A`.  Node names are one letter long. */
     if (in->word_end - in->word_start != 1 || !reader_node(in, &node) || !reader_word(in, "leads"))
         return reader_fail(in);
 
@@ -367,7 +361,6 @@ void condition_print(const struct condition *self, struct text *out) {
 
 /* ---- watching -------------------------------------------------------------------------------- */
 
-/* Returns how many violations there have been, of all properties. */
 static uint64_t count_violations(const struct state *state) {
     uint64_t count = 0;
     for (int i = 0; i < PROPERTY_COUNT; i++)
@@ -403,7 +396,7 @@ static const struct condition_meter *meter_of(const struct state *state) {
     return hooks->meter != NULL ? hooks->meter(state) : &empty;
 }
 
-/* Returns NULL if roles say all about the nodes' health. */
+/* Returns NULL if the subject has no health checks beyond the nodes' roles. */
 static const struct condition_health *health_checks(const struct state *state) {
     return subject_scenario_of(state->subject)->health;
 }
@@ -427,8 +420,8 @@ void condition_reset_outages(struct condition_watch *self, int64_t from_us) {
     self->outage = (struct outage){ 0 };
 }
 
-/* Returns the context in which the words of a condition are resolved.  `leader` means whoever
- * leads now; `next`, `others` and the like count from the anchor. */
+/* Returns the context for resolving selectors.  `leader` is the current leader; `next`, `others`
+ * and the like are relative to the anchor. */
 static struct selector_context context_of(const struct condition_watch *watch,
                                           const struct state *state, int64_t now_us) {
     struct selector_context context = selector_context_current(state, state_leader(state, now_us));
@@ -439,8 +432,7 @@ static struct selector_context context_of(const struct condition_watch *watch,
     return context;
 }
 
-/* Returns the nodes that the list, WHO or AMONG, stands for now.  A list that is not given means
- * all nodes. */
+/* Resolves `list` (WHO or AMONG) to a set of nodes.  An omitted list means all nodes. */
 static struct node_set resolve(const struct condition *self, int list,
                                const struct condition_watch *watch, const struct state *state,
                                int64_t now_us) {
@@ -452,7 +444,7 @@ static struct node_set resolve(const struct condition *self, int list,
                      selectors_resolve(&context, self->selectors.selectors[list]));
 }
 
-/* Returns the judge of a subject's own condition, or an empty one. */
+/* Returns the evaluator of a custom condition, or an empty evaluator. */
 static const struct condition_evaluator *evaluator_of(const struct condition *self) {
     static const struct condition_evaluator empty;
     return self->kind == CONDITION_CUSTOM ? self->custom_info->evaluator : &empty;
@@ -546,15 +538,13 @@ static enum node_status status_of(const struct state *state, uint8_t node, int64
     return state->node[node].started ? state_status(state, node, now_us) : STATUS_FOLLOWER;
 }
 
-/* Returns the node's role in words: its own word, unless it is down, paused or its lease is over.
- */
+/* Returns the role that the node reported, unless it is down or paused or its lease has expired. */
 static const char *role_of(const struct state *state, uint8_t node, int64_t now_us) {
     const enum node_status status = status_of(state, node, now_us);
     const char *reported = state->node[node].role_name;
     return status == STATUS_FOLLOWER && reported[0] != '\0' ? reported : status_name(status);
 }
 
-/* Does the node have the role that this `role` condition asks for? */
 static bool has_role(const struct condition *self, const struct state *state, uint8_t node,
                      int64_t now_us) {
     const enum node_status status = status_of(state, node, now_us);
@@ -562,14 +552,14 @@ static bool has_role(const struct condition *self, const struct state *state, ui
     if (self->custom_role[0] != '\0')
         return text_equal(role, self->custom_role);
 
-    /* The status of a follower also stands for every word that ringleader does not know. */
+    /* STATUS_FOLLOWER also covers all unknown roles. */
     if (status == STATUS_FOLLOWER)
         return text_equal(role, roles[self->role].word);
     return roles[self->role].status == status;
 }
 
-/* Returns the leaders that can meet `leader`.  One that is paused does not, nor an earlier one that
- * has merely not noticed its successor, unless the condition names it. */
+/* Returns the leaders that can satisfy `leader`.  Paused leaders, and stale leaders that have not
+ * noticed their successor, count only if the condition names them. */
 static struct node_set acting_leaders(const struct condition *self,
                                       const struct condition_watch *watch,
                                       const struct state *state, int64_t now_us) {
@@ -577,7 +567,8 @@ static struct node_set acting_leaders(const struct condition *self,
     return set_intersect(state_leaders(state, now_us), set_union(acting, self->who));
 }
 
-/* Is the node awake and the leader, with no other that is awake in the same term or a later one? */
+/* Returns true if `leader` is awake and leads, and no other awake leader has the same or a later
+ * term. */
 static bool is_sole_leader(const struct state *state, uint8_t leader, int64_t now_us) {
     const struct node_set awake = state_running_leaders(state, now_us);
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
@@ -589,15 +580,15 @@ static bool is_sole_leader(const struct state *state, uint8_t leader, int64_t no
     return set_has(awake, leader);
 }
 
-/* Where many lead: do all of these still, and has no side with other primaries split off? */
+/* Returns true if all `primaries` still lead and no competing group of primaries has split off. */
 static bool are_primaries_stable(const struct state *state, struct node_set primaries) {
     const struct availability *now = &state->availability;
     return !set_is_empty(primaries) && set_is_empty(set_minus(primaries, now->leaders)) &&
            !now->has_conflict;
 }
 
-/* Do the words of a condition against leading stand only for nodes that cannot lead, or for none?
- * Then it would hold whatever the nodes do.  A node that is named is watched whatever its role. */
+/* Returns true for `no leader` or `never leader` whose selectors match no electable node, so that
+ * it would hold trivially.  Explicitly named nodes are watched regardless of their role. */
 static bool is_unelectable_group(const struct condition *self, const struct state *state,
                                  struct node_set among) {
     return (self->kind == CONDITION_NO_LEADER || self->kind == CONDITION_NEVER) &&
@@ -612,7 +603,8 @@ bool condition_is_vacuous(const struct condition *self, const struct condition_w
     return is_unelectable_group(self, state, resolve(self, AMONG, watch, state, now_us));
 }
 
-/* Has the subject's meter, if it has one, caught up with the beginning of the watch? */
+/* Returns true if the subject has no meter, or its measurements have reached the start of the
+ * watch. */
 static bool has_caught_up(const struct condition *self, const struct condition_watch *watch,
                           const struct state *state, int64_t now_us, int64_t *recheck_us) {
     if (meter_of(state)->has_caught_up == NULL)
@@ -622,13 +614,13 @@ static bool has_caught_up(const struct condition *self, const struct condition_w
     return meter_of(state)->has_caught_up(&query, watch, recheck_us);
 }
 
-/* Has the run had a split brain, by its four numbers?  One too short to have a length counts. */
+/* A split brain that was too short to measure also counts. */
 static bool had_split_brain(const struct summary *summary) {
     return summary->split_brain_us > 0 || summary->is_ongoing[SUMMARY_SPLIT_BRAIN] ||
            summary->is_split_instantaneous;
 }
 
-/* Returns the longest outage since watch->outages_from_us, including one that still goes on. */
+/* Returns the longest outage since watch->outages_from_us, including an ongoing one. */
 static struct outage longest_outage(const struct condition_watch *watch, const struct state *state,
                                     int64_t now_us) {
     if (watch->has_requested_measurement)
@@ -636,8 +628,7 @@ static struct outage longest_outage(const struct condition_watch *watch, const s
 
     const struct availability availability = state_availability(state, now_us);
 
-    /* The cluster is not down, so all outages have ended, and condition_on_event() has kept the
-     * longest. */
+    /* All outages have ended, and condition_on_event() has recorded the longest. */
     if (!availability_is_down(&availability))
         return watch->outage;
 
@@ -647,9 +638,8 @@ static struct outage longest_outage(const struct condition_watch *watch, const s
     return ongoing.length_us > watch->outage.length_us ? ongoing : watch->outage;
 }
 
-/* Tells whether the condition is true at this instant, regardless of its span.  Sets
- * watch->recheck_us if time alone may change the answer at a moment that state_next_change() does
- * not know. */
+/* Returns true if the condition holds at this instant, ignoring its duration.  Sets
+ * watch->recheck_us if the result may change at a time that state_next_change() does not cover. */
 static bool holds(const struct condition *self, struct condition_watch *watch,
                   const struct state *state, int64_t now_us) {
     const struct node_set who = resolve(self, WHO, watch, state, now_us);
@@ -664,7 +654,7 @@ static bool holds(const struct condition *self, struct condition_watch *watch,
         found = set_intersect(leaders, acting_leaders(self, watch, state, now_us));
         return !set_is_empty(set_intersect(found, who));
     case CONDITION_NO_LEADER:
-        /* A list whose words stand for nobody yet, for want of a leader, proves nothing. */
+        /* Selectors that match no node yet, because there has been no leader, prove nothing. */
         return set_is_empty(leaders) && !is_unelectable_group(self, state, among);
     case CONDITION_SINGLE:
         found = set_intersect(leaders, state_running(state));
@@ -677,7 +667,7 @@ static bool holds(const struct condition *self, struct condition_watch *watch,
         return summary.split_brain_us == 0 && !had_split_brain(&summary);
     }
     case CONDITION_NEVER:
-        return set_is_empty(leaders); /* its words may mean nobody yet, but not at its end */
+        return set_is_empty(leaders); /* the selectors may match no node until the end */
     case CONDITION_STABLE:
         if (state->has_many_leaders)
             return are_primaries_stable(state, watch->primaries);
@@ -696,7 +686,7 @@ static bool holds(const struct condition *self, struct condition_watch *watch,
     case CONDITION_TERM:
         for (uint8_t node = 0; node < state->elect.nodes; node++) {
             const uint32_t term = term_number(state->node[node].term);
-            /* The term of a node that is starting is still that of its last life. */
+            /* A starting node still has the term of its previous incarnation. */
             const bool is_starting = text_equal(role_of(state, node, now_us), ROLE_NAME_STARTING);
             if (set_has(who, node) && term != TERM_NONE && term >= self->term && !is_starting)
                 found = set_with(found, node);
@@ -708,11 +698,11 @@ static bool holds(const struct condition *self, struct condition_watch *watch,
         for (uint8_t node = 0; node < state->elect.nodes; node++) {
             const int64_t lease_us = state->node[node].lease_until_us;
             if (lease_us == TIME_PAST || lease_us == TIME_NEVER)
-                continue; /* it has no lease, or one without an end */
+                continue; /* no lease, or an unlimited one */
             if (lease_us - now_us < limit_us)
                 return true;
 
-            /* The first moment at which less than the limit is left of this lease. */
+            /* The first instant at which the remaining lease is below the limit. */
             watch->recheck_us = time_min(watch->recheck_us, lease_us - limit_us + 1);
         }
         return false;
@@ -736,7 +726,7 @@ static bool holds(const struct condition *self, struct condition_watch *watch,
             return false;
         }
 
-        /* The outage goes on, and may yet become too long. */
+        /* The outage is ongoing and may still exceed the limit. */
         watch->recheck_us =
             time_plus(time_max(current.last_outage.from_us, watch->outages_from_us), limit_us);
         return false;
@@ -752,9 +742,9 @@ static bool holds(const struct condition *self, struct condition_watch *watch,
     UNREACHABLE();
 }
 
-/* Returns until when it may be only old or assumed reports that make the condition true, or
- * TIME_PAST.  Polled roles are those from before a fault until the nodes are asked again.  A
- * program that starts is assumed to be a follower in its old term until it answers. */
+/* Returns the time until which the condition may rest on stale or assumed reports, or TIME_PAST.
+ * Polled roles are stale from a fault until the next poll.  A starting program is assumed to be a
+ * follower in its old term until it responds. */
 static int64_t stale_until_us(const struct condition *self, const struct state *state,
                               int64_t now_us) {
     const struct subject *subject = state->subject;
@@ -780,8 +770,8 @@ static int64_t stale_until_us(const struct condition *self, const struct state *
     return last_start_us + state_propagation_us(state);
 }
 
-/* Returns when the condition comes true if it goes on holding, or TIME_NEVER if it does not hold.
- * One that held already when its line began waits for fresh reports, as far as its `within`
+/* Returns when the condition will be satisfied if it keeps holding, or TIME_NEVER if it does not
+ * hold.  A condition that held from the start waits for fresh reports, as far as `within`
  * allows. */
 static int64_t due_us(const struct condition *self, const struct condition_watch *watch,
                       const struct state *state, int64_t now_us) {
@@ -797,7 +787,7 @@ static int64_t due_us(const struct condition *self, const struct condition_watch
     return time_max(watch->since_us, time_min(fresh_us, watch->started_us + duration_us));
 }
 
-/* Returns the nodes of a `ready` that fail the subject's check.  Requires watch->checks_health. */
+/* Returns the nodes of a `ready` that fail the health check.  Requires watch->checks_health. */
 static struct node_set unhealthy(const struct condition *self, const struct condition_watch *watch,
                                  const struct state *state, int64_t now_us) {
     return health_checks(state)->unhealthy(state, resolve(self, WHO, watch, state, now_us),
@@ -812,7 +802,7 @@ int64_t condition_poll(struct condition_watch *self, const struct condition *con
         return evaluator_of(condition)->poll(&query, self);
     }
 
-    /* Were `follower` chosen anew all the time, no follower could ever be seen to lead. */
+    /* Resolve `follower` only once; otherwise a follower could never be seen to become leader. */
     if (condition->is_sustained && set_is_empty(self->follower)) {
         const struct selector_context context = context_of(self, state, now_us);
         self->follower = selectors_resolve(&context, 1u << SELECTOR_FOLLOWER);
@@ -821,9 +811,9 @@ int64_t condition_poll(struct condition_watch *self, const struct condition *con
     if (self->started_us == TIME_NEVER)
         self->started_us = now_us;
 
-    /* It has held from since_us until now, so a stretch that is complete by now counts even if the
-     * condition has just become false.  Otherwise a new stretch may begin, with the current
-     * leader.  holds() is asked again because `stable` depends on self->leader. */
+    /* The condition has held since since_us, so a `for` that is complete by now counts even if the
+     * condition has just become false.  Otherwise a new interval may start with the current leader.
+     * holds() is called again because `stable` depends on self->leader. */
     int64_t true_us = due_us(condition, self, state, now_us);
     if (self->since_us == TIME_NEVER || !holds(condition, self, state, now_us)) {
         self->leader = state_leader(state, now_us);
@@ -833,7 +823,7 @@ int64_t condition_poll(struct condition_watch *self, const struct condition *con
             true_us = due_us(condition, self, state, now_us);
     }
 
-    /* The subject's check takes time, so with `for` it need only have passed by the end. */
+    /* Health checks take time, so with `for` they only need to pass by the end. */
     if (true_us <= now_us && self->checks_health)
         return set_is_empty(unhealthy(condition, self, state, now_us)) ? now_us : TIME_NEVER;
     if (true_us <= now_us)
@@ -871,9 +861,9 @@ int64_t condition_recheck_us(const struct condition_watch *self, const struct st
     return self->recheck_us > now_us ? time_min(self->recheck_us, change_us) : change_us;
 }
 
-/* ---- why not? -------------------------------------------------------------------------------- */
+/* ---- explaining failures ---- */
 
-/* Does one of these nodes lead although it does not reach a majority? */
+/* Returns true if one of `nodes` leads without reaching a majority. */
 static bool leads_in_minority(const struct state *state, struct node_set nodes, int64_t now_us) {
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         if (set_has(nodes, node) && state_is_leader(state, node, now_us) &&
@@ -884,7 +874,8 @@ static bool leads_in_minority(const struct state *state, struct node_set nodes, 
     return false;
 }
 
-/* Does the condition need a node that would not have recovered on a faster machine either? */
+/* Returns true if the condition needs a node that would not have recovered on a faster machine
+ * either. */
 static bool needs_broken_node(const struct condition *self, const struct condition_watch *watch,
                               const struct state *state, int64_t now_us) {
     if (health_checks(state) == NULL)
@@ -926,13 +917,13 @@ struct condition_interval condition_failure_interval(const struct condition *sel
             return (struct condition_interval){ outage.from_us, outage.from_us + limit_us, true };
     }
 
-    /* What had to last was broken by something of the last moments, not of all that time. */
+    /* For a `for D` condition, only the events just before the failure are relevant. */
     if (self->is_sustained)
         from_us = time_max(now_us - state->elect.timers.vote_timeout_us, 0);
     return (struct condition_interval){ time_min(from_us, now_us - 1), now_us, needs_leader };
 }
 
-/* Adds who leads, and in which term. */
+/* Appends the leaders and their terms. */
 static void describe_leaders(const struct state *state, int64_t now_us, struct text *out) {
     const struct node_set leaders = state_leaders(state, now_us);
     if (set_is_empty(leaders))
@@ -948,7 +939,7 @@ static void describe_leaders(const struct state *state, int64_t now_us, struct t
     }
 }
 
-/* Adds why the nodes that lead do not meet a `leader` condition, where that is not plain. */
+/* Appends why the current leaders do not satisfy a `leader` condition, unless that is obvious. */
 static void explain_leader(const struct condition *self, const struct condition_watch *watch,
                            const struct state *state, int64_t now_us, struct text *out) {
     const struct anchor *anchor = &watch->anchor;
@@ -963,7 +954,8 @@ static void explain_leader(const struct condition *self, const struct condition_
         set_is_empty(set_intersect(among, state_electable(state))))
         return;
 
-    /* A polled new leader is often seen to give way before the old one is seen to lead. */
+    /* With polling, the new leader is often seen to step down before the old one is seen to
+     * lead. */
     const bool has_stepped_down = self->is_sustained && set_is_empty(leaders) &&
                                   now_us > watch->started_us && state->node[old].live &&
                                   state->node[old].revived_us != TIME_PAST;
@@ -988,7 +980,7 @@ static void add_unhealthy(const struct state *state, struct node_set nodes, int6
     }
 }
 
-/* Does the condition have a list of nodes that is empty, like `others` before the first leader? */
+/* Returns true if a node list is empty, like `others` before the first leader. */
 static bool has_empty_list(struct node_set who, struct node_set among) {
     return set_is_empty(who) || set_is_empty(among);
 }

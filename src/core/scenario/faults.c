@@ -1,4 +1,4 @@
-/* The faults that need only the common commands. */
+/* The fault templates that need only the common commands. */
 #include "core/scenario/faults.h"
 
 #include <string.h>
@@ -9,9 +9,9 @@
 #include "core/scenario/subject_scenario.h"
 #include "core/trace/subject.h"
 
-/* The weights favour what has found mistakes soonest in elections of several kinds: a node that is
- * paused while its messages wait comes back later with what was true before.  A change of rows,
- * order or weights changes the faults of every seed. */
+/* The weights favour the faults that found bugs fastest in several election algorithms, such as
+ * pausing a node while its messages are held, so that it resumes with stale state.  Changing the
+ * rows, their order or their weights changes the faults of every seed. */
 static const struct fault_template common[] = {
     { "kill", "kill {target}", "revive all", .family = FAMILY_RESTART,
       .traits = TRAIT_DEPOSES | TRAIT_REPAIR_OPTIONAL | TRAIT_MILD, .turn_weight = { 1, 2 } },
@@ -39,14 +39,14 @@ static const struct fault_template common[] = {
     { "minority", "partition minority | majority", "heal", .family = FAMILY_PARTITION,
       .traits = TRAIT_FIXED_TARGET | TRAIT_REPAIR_OPTIONAL, .min_peers = 3,
       .turn_weight = { 10, 12 } },
-    /* Of four nodes, this is the even split. */
+    /* With four nodes, this is the even split. */
     { "pair", "partition {target} next", "heal", .family = FAMILY_PARTITION,
       .traits = TRAIT_SIMULATED | TRAIT_REPAIR_OPTIONAL, .turn_weight = { 4, 6 } },
 
     { "pause", "pause {target}", "resume all", .family = FAMILY_PAUSE, .traits = TRAIT_DEPOSES,
       .turn_weight = { 10, 6 }, .companion_weight = { 1, 1 } },
 
-    /* Names reach the links for which there are no words, and many systems break ties by them. */
+    /* Node names cover the links that selectors cannot express; many systems break ties by name. */
     { "cut-next", "cut leader next", "heal", .family = FAMILY_LINK,
       .traits = TRAIT_FIXED_TARGET | TRAIT_REPAIR_OPTIONAL, .min_peers = 2, .turn_weight = { 1, 1 },
       .companion_weight = { 2, 2 } },
@@ -87,7 +87,7 @@ static const struct fault_template common[] = {
       .traits = TRAIT_SIMULATED | TRAIT_FIXED_TARGET },
     { "lossy-links", "loss 15\nreorder 30", "loss 0\nreorder 0", .family = FAMILY_NETWORK,
       .traits = TRAIT_SIMULATED | TRAIT_FIXED_TARGET },
-    /* What is sent meanwhile is overtaken by all that follows it. */
+    /* Messages sent during this fault are overtaken by all later ones. */
     { "overtaking", "delay 1.5P\nreorder 100", "delay 0ms\nreorder 0", .family = FAMILY_NETWORK,
       .traits = TRAIT_SIMULATED | TRAIT_BRIEF, .companion_weight = { 2, 2 } },
 
@@ -131,7 +131,7 @@ static const struct fault_template common[] = {
       .traits = TRAIT_PROGRAMS, .turn_weight = { 2, 2 } },
     { "hold-link", "hold {from} > {to}", "heal", .family = FAMILY_HOLD,
       .traits = TRAIT_PROGRAMS | TRAIT_FIXED_TARGET, .turn_weight = { 4, 1 } },
-    /* A turn that only ends the one before it. */
+    /* A turn that only repairs the previous fault. */
     { "nothing", "", "", .family = FAMILY_HOLD,
       .traits = TRAIT_SIMULATED | TRAIT_FIXED_TARGET | TRAIT_MILD, .turn_weight = { 3, 3 } },
 
@@ -178,7 +178,7 @@ bool fault_template_applies_to(const struct fault_template *self, const struct s
                                subject->runs_in_real_time ? TRAIT_SIMULATED : TRAIT_REAL_TIME);
 }
 
-/* Returns what stands for the word in braces with which `at` begins, or NULL. */
+/* Returns the value of the placeholder at the start of `at`, or NULL. */
 static const char *param_at(const struct fault_params *self, const char *at) {
     const struct {
         const char *name, *value;

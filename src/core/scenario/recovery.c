@@ -1,4 +1,4 @@
-/* Judges `ready`, with which a scenario waits until a node is really back. */
+/* Evaluates the `ready` condition. */
 #include "core/scenario/recovery.h"
 
 #include <stddef.h>
@@ -11,8 +11,8 @@
 #include "core/trace/state.h"
 #include "core/trace/voters.h"
 
-/* Returns why a follower is not ready, or NULL.  One that names no leader needs a leader all the
- * same, and the time to find it. */
+/* Returns why a follower is not ready, or NULL.  A silent follower also needs a leader, and time to
+ * find it. */
 static const char *follower_unready_reason(const struct state *state, uint8_t node,
                                            int64_t now_us) {
     const bool is_silent = set_has(state_non_reporting(state, now_us), node);
@@ -36,7 +36,7 @@ const char *recovery_unready_reason(const struct state *state, uint8_t node, int
     if (state->node[node].stop_cause == STOP_SHUTDOWN)
         return "shutting down";
 
-    /* An old leader that comes back often leads on for a while, beside its successor. */
+    /* A returning old leader often keeps leading for a while, concurrently with its successor. */
     if (status == STATUS_LEADER)
         return state_leaders_conflict(state, state_running_leaders(state, now_us))
                    ? "not the only leader"
@@ -44,7 +44,8 @@ const char *recovery_unready_reason(const struct state *state, uint8_t node, int
     if (agreement_is_follower_role(role))
         return follower_unready_reason(state, node, now_us);
 
-    /* A witness and its like need follow nobody.  Any other word is taken for a transition. */
+    /* Witnesses and similar nodes need not follow a leader.  Any other role counts as
+     * transitional. */
     const bool never_leads = voter_status_from_role(VOTER_STATUS_FULL, role) != VOTER_STATUS_FULL ||
                              text_equal(role, kind_names[KIND_PROXY]);
     return never_leads && !text_equal(role, "removed") ? NULL : role;

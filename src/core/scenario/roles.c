@@ -1,5 +1,5 @@
-/* Finds the words, such as `leader` and `follower`, that stand for the nodes of a command.  It
- * tries them with selectors_resolve(), which also resolves them when the script is played. */
+/* Finds selectors, such as `leader` and `follower`, that match the nodes of a command.  Candidates
+ * are tested with selectors_resolve(), which also resolves them when the scenario runs. */
 #include "core/scenario/roles.h"
 
 #include <stddef.h>
@@ -17,8 +17,8 @@
 
 #define SELECTOR(who) (1u << SELECTOR_##who)
 
-/* Returns the nodes that a repair has something to do for: those that are down for `revive`, and
- * so on.  For any other command it returns none. */
+/* Returns the nodes that a repair could act on, e.g. those that are down for `revive`.  Returns the
+ * empty set for other commands. */
 static struct node_set nodes_to_repair(const struct command *command, const struct state *state) {
     const struct node_set live = state_live(state);
     if (command->kind == COMMAND_REVIVE)
@@ -30,8 +30,7 @@ static struct node_set nodes_to_repair(const struct command *command, const stru
     return SET_EMPTY;
 }
 
-/* Does the command repair all the nodes that need it?  Then `all` says the same, whichever nodes
- * the faults before it have struck. */
+/* Returns true if the command repairs every node that needs it, so that `all` is equivalent. */
 static bool repairs_all(const struct command *command, const struct state *state) {
     if (command->kind == COMMAND_DISK)
         return command_is_repair(command) && set_is_empty(state_stuck_disks(state));
@@ -40,7 +39,7 @@ static bool repairs_all(const struct command *command, const struct state *state
     return !set_is_empty(broken) && set_is_empty(set_minus(broken, command->nodes));
 }
 
-/* Returns the command without its names, as it stands in a script that has words for them. */
+/* Returns a copy of the command with its node names removed. */
 static struct command without_names(const struct command *command) {
     struct command nameless = *command;
     nameless.nodes = SET_EMPTY;
@@ -50,20 +49,21 @@ static struct command without_names(const struct command *command) {
     return nameless;
 }
 
-/* Returns who led and followed before the command, for a list with these nodes. */
+/* Returns the roles before the command, for resolving a list that contains `nodes`. */
 static struct selector_context roles_before(const struct role_tracker *self,
                                             const struct state *state, struct node_set nodes) {
     struct selector_context context = selector_context_current(state, set_first(self->leader));
     context.followers = self->followers;
 
-    /* In the built-in election a node's place in the ring matters.  Elsewhere one follower is as
-     * good as another, so `follower` may stand for any. */
+    /* In the built-in election a node's position in the ring matters.  Elsewhere followers are
+     * interchangeable, so `follower` may match any of them. */
     if (!state->subject->has_known_rules)
         context.followers = set_intersect(self->followers, nodes);
     return context;
 }
 
-/* Will list number `list` of `selectors` stand for these nodes when the script is played? */
+/* Returns true if list number `list` of `selectors` will resolve to `nodes` when the scenario
+ * runs. */
 static bool resolves_to(const struct role_tracker *self, const struct command *command,
                         const struct unresolved *selectors, int list, struct node_set nodes,
                         const struct state *state) {
@@ -80,7 +80,7 @@ static bool resolves_to(const struct role_tracker *self, const struct command *c
     return set_equal(selectors_resolve(&context, selectors->selectors[list]), nodes);
 }
 
-/* Returns the words that stand for these nodes of the command, or 0 if there are none. */
+/* Returns the selectors that match `nodes` in this command, or 0 if there are none. */
 static uint16_t selectors_for(const struct role_tracker *self, const struct command *command,
                               const struct state *state, struct node_set nodes) {
     static const uint16_t choices[] = {
@@ -105,7 +105,7 @@ static uint16_t selectors_for(const struct role_tracker *self, const struct comm
         SELECTOR(LEADER) | SELECTOR(PROXY),
     };
 
-    /* A `wipe` may mean the leader that has been killed. */
+    /* A `wipe` may refer to the leader that has been killed. */
     const bool has_no_leader = set_is_empty(self->leader) && command->kind != COMMAND_WIPE;
 
     for (size_t i = 0; i < COUNT_OF(choices); i++) {
@@ -136,8 +136,8 @@ static int lists_of(const struct command *command, struct node_set out[NODES_MAX
     return command->group_count > 0 ? command->group_count : !set_is_empty(command->nodes);
 }
 
-/* Returns the group of a partition that is best left unnamed, counted from 1, or 0.  The nodes
- * that a partition does not name form one more group.  That is the largest without the leader. */
+/* Returns the 1-based index of the partition group to omit, or 0.  Unnamed nodes form an implicit
+ * group; the largest group is chosen, preferring one without the leader. */
 static uint8_t find_implicit_group(const struct command *command, struct node_set leader,
                                    uint8_t nodes) {
     struct node_set named = SET_EMPTY;
@@ -173,7 +173,7 @@ static struct roles find_roles(const struct role_tracker *self, const struct com
         return roles;
     }
 
-    /* A target is chosen for its own sake, so the command keeps its names. */
+    /* A target argument is chosen deliberately, so the command keeps its names. */
     if (!set_is_empty(command->target))
         return by_name;
 
@@ -183,7 +183,7 @@ static struct roles find_roles(const struct role_tracker *self, const struct com
         if (i + 1 == roles.implicit_group)
             continue;
 
-        /* `follower` is one node, so it cannot stand for two different ones. */
+        /* `follower` is a single node, so it cannot appear in two lists. */
         roles.selectors[i] = selectors_for(self, command, state, list[i]);
         if (roles.selectors[i] == 0 || (roles.selectors[i] & used & SELECTOR(FOLLOWER)) != 0)
             return by_name;
@@ -201,7 +201,7 @@ static struct roles find_roles(const struct role_tracker *self, const struct com
     return roles;
 }
 
-/* Moves the anchor as the retold command will. */
+/* Moves the anchor as the rewritten command will. */
 static void update_anchor(struct role_tracker *self, const struct roles *roles,
                           const struct command *command, const struct state *state) {
     struct node_set list[NODES_MAX], followers = SET_EMPTY;
@@ -244,7 +244,7 @@ void roles_print(const struct roles *self, const struct command *command,
             selectors.selectors[count++] = self->selectors[i];
     }
 
-    /* A command is retold as a whole or not at all, so no name is left beside the words. */
+    /* A command is rewritten completely or not at all, so names and selectors never mix. */
     if (count > 0 && header->engine != ENGINE_SIM) {
         nameless.group_count = command->group_count > 0 ? (uint8_t)count : 0;
         command_print_unresolved(&nameless, &selectors, out);

@@ -1,8 +1,8 @@
-/* Plays a scenario line by line, and judges its expectations.
+/* Executes a scenario line by line, and checks its expectations.
  *
- * The player does nothing itself: runner_next() hands its caller one action at a time in *out.  The
- * static functions that advance it return true when they have set *out, and false when the line is
- * done and the next one can be tried.
+ * The runner has no side effects: runner_next() returns one action at a time in *out.  The static
+ * functions that advance it return true when they have set *out, and false when the line is done
+ * and the next one can start.
  */
 #include "core/scenario/runner.h"
 
@@ -26,7 +26,6 @@
 #include "core/trace/state_faults.h"
 #include "core/trace/subject.h"
 
-/* Returns the statement of the line that is being played. */
 static const struct statement *current(const struct runner *self) {
     return &self->lines[self->index].statement;
 }
@@ -36,14 +35,14 @@ static int64_t length_us(const struct runner *self, struct duration duration) {
     return timers_duration_us(&self->state->elect.timers, duration);
 }
 
-/* Returns when the current line is to begin: its time counts from the end of the previous line
- * if it is relative, and otherwise from the start of the scenario. */
+/* Returns when the current line is due.  Relative times count from the end of the previous line,
+ * absolute times from the start of the scenario. */
 static int64_t due_us(const struct runner *self) {
     const struct scenario_line *line = &self->lines[self->index];
     return (line->is_relative ? self->done_us : self->origin_us) + length_us(self, line->time);
 }
 
-/* Returns what the words of the current line's command stand for, with this node as `leader`. */
+/* Returns the context for resolving the current command's selectors, given `leader`. */
 static struct selector_context context_of(const struct runner *self, uint8_t leader) {
     struct selector_context context = selector_context_current(self->state, leader);
     anchor_adjust_context(&self->watch.anchor, &current(self)->command, &current(self)->selectors,
@@ -51,21 +50,20 @@ static struct selector_context context_of(const struct runner *self, uint8_t lea
     return context;
 }
 
-/* Resolves the current statement into commands, with this node as `leader`.  Returns how many; 0
- * if it cannot be resolved yet. */
+/* Resolves the current statement into commands.  Returns their number, or 0 if the statement cannot
+ * be resolved yet. */
 static int commands_of(const struct runner *self, uint8_t leader,
                        struct command out[STATEMENT_COMMANDS_MAX]) {
     const struct selector_context context = context_of(self, leader);
     return statement_commands(current(self), &context, out);
 }
 
-/* Does the current line's command speak of a `minority` although there is none? */
+/* Returns true if the current command uses `minority`, but the cluster has none. */
 static bool has_empty_minority(const struct runner *self, uint8_t leader) {
     const struct selector_context context = context_of(self, leader);
     return selectors_have_empty_minority(&context, &current(self)->selectors);
 }
 
-/* Moves the anchor as the current line's command asks, with this node as `leader`. */
 static void update_anchor(struct runner *self, uint8_t leader) {
     const struct statement *statement = current(self);
     const struct selector_context now = selector_context_current(self->state, leader);
@@ -73,8 +71,8 @@ static void update_anchor(struct runner *self, uint8_t leader) {
                       &now);
 }
 
-/* Returns the kind of event with which a node obeys such a command, or EVENT_COUNT if the
- * command takes effect at once. */
+/* Returns the kind of event that confirms a command, or EVENT_COUNT if the command takes effect
+ * immediately. */
 static enum event_kind effect_of(enum command_kind kind) {
     switch (kind) {
     case COMMAND_KILL:
@@ -94,7 +92,7 @@ static enum event_kind effect_of(enum command_kind kind) {
     }
 }
 
-/* Do the two commands have the same canonical text? */
+/* Compares the commands' canonical text. */
 static bool commands_equal(const struct command *a, const struct command *b) {
     struct text text_a = text_local(EVENT_TEXT_BYTES), text_b = text_local(EVENT_TEXT_BYTES);
     command_print(a, &text_a);
@@ -102,12 +100,10 @@ static bool commands_equal(const struct command *a, const struct command *b) {
     return text_equal(text_a.data, text_b.data);
 }
 
-/* Is the player waiting for the reader to solve a riddle? */
 static bool is_in_riddle(const struct runner *self) {
     return self->stage == STAGE_WATCH && current(self)->kind == STATEMENT_RIDDLE;
 }
 
-/* Does no other page follow the current line? */
 static bool is_last_page(const struct runner *self) {
     for (int i = self->index; i < self->count; i++) {
         if (self->lines[i].statement.kind == STATEMENT_SAY)
@@ -116,7 +112,7 @@ static bool is_last_page(const struct runner *self) {
     return true;
 }
 
-/* Does the player ignore the run?  Once interrupted it does, unless it watches a riddle. */
+/* An interrupted runner ignores the run, unless a `riddle` is pending. */
 static bool is_suspended(const struct runner *self) {
     return self->is_interrupted && !is_in_riddle(self);
 }
@@ -133,7 +129,7 @@ void runner_interrupt(struct runner *self) {
     self->is_interrupted = true;
 }
 
-/* ---- following the run ----------------------------------------------------------------------- */
+/* ---- event handling ---- */
 
 /* Returns the last instant at which the current condition may come true.  "No deadline" is
  * TIME_NEVER - 1, so that callers can add 1. */
@@ -143,8 +139,8 @@ static int64_t deadline_us(const struct runner *self) {
     const int64_t lag_us = condition_info_of(condition)->lag_us;
     const int64_t end_us = self->start_us + lag_us + condition_duration_us(condition, self->state);
 
-    /* An `outage below D` has its D in `limit`.  It needs no deadline, unless it has requested
-     * a measurement, which may never come. */
+    /* `outage below D` needs a deadline only if it has requested a measurement, which may never
+     * arrive. */
     if (condition->kind == CONDITION_OUTAGE && self->watch.has_requested_measurement)
         return end_us + length_us(self, condition->limit) + wait_timeout_us;
     if (condition->kind == CONDITION_OUTAGE || condition_is_endless(condition))
@@ -152,12 +148,12 @@ static int64_t deadline_us(const struct runner *self) {
     if (current(self)->kind == STATEMENT_EXPECT)
         return end_us;
 
-    /* A `wait` or a riddle: a reader can skip it, so it needs a limit only without one. */
+    /* The user can skip a `wait` or a `riddle`, so only non-interactive runs need a limit. */
     return self->is_interactive ? TIME_NEVER - 1 : end_us + wait_timeout_us;
 }
 
-/* Checks the current line's condition, if it is still waited for, and sets self->satisfied_us once
- * it has come true.  After the deadline, only what was true at the deadline counts. */
+/* Evaluates the current condition, and sets self->satisfied_us once it is satisfied.  Events after
+ * the deadline are ignored. */
 static void watch(struct runner *self, int64_t now_us) {
     if (self->stage != STAGE_WATCH || self->satisfied_us != TIME_NEVER)
         return;
@@ -170,9 +166,8 @@ static void watch(struct runner *self, int64_t now_us) {
                                         time_min(now_us, end_us));
 }
 
-/* Has the reader done all that the current `ask` asks for?  It counts if the result is in place,
- * however it came about.  The very command counts too, unless a node will soon obey it with an
- * event of its own.  `event` is what has just happened, or NULL. */
+/* Returns true if the user has completed the current `ask`: either its effect is in place, or
+ * `event` (which may be NULL) is the requested command and no confirming event is expected. */
 static bool user_has_acted(const struct runner *self, const struct event *event) {
     struct command requested[STATEMENT_COMMANDS_MAX];
     const int count = runner_requested_commands(self, requested);
@@ -196,27 +191,27 @@ void runner_on_time(struct runner *self, int64_t now_us) {
     if (self->stage != STAGE_ASK || self->satisfied_us != TIME_NEVER)
         return;
 
-    /* In an `ask`, `leader` means who led before the event, which may be that node's kill. */
+    /* In an `ask`, `leader` is the leader before the event, since the event may be its kill. */
     const uint8_t leader = state_leader(self->state, now_us);
     if (leader == NODE_NONE || leader == self->ask_leader)
         return;
 
-    /* The sides of a partition stay what they are while the reader cuts one link after another. */
+    /* Keep the sides of a partition fixed while the user cuts one link after another. */
     if (self->ask_leader == NODE_NONE || current(self)->command.kind != COMMAND_PARTITION)
         update_anchor(self, leader);
     self->ask_leader = leader;
 }
 
-/* Does the event show that its node has obeyed the command that was submitted? */
+/* Returns true if the event confirms that its node has executed the submitted command. */
 static bool is_effect(const struct runner *self, const struct event *event) {
     const enum command_kind kind = self->submitted.kind;
 
-    /* An event before the command is no answer to it, unless it makes a repair needless. */
+    /* An event that precedes the command does not count, unless it makes a repair unnecessary. */
     if (set_has(self->responding_nodes, event->node))
         return (self->pending_commands <= 0 || command_has(&self->submitted, ENDS_FAULT)) &&
                subject_scenario_of(self->state->subject)->is_response(&self->submitted, event);
 
-    /* Each part of a node that is paused resumes with an event of its own. */
+    /* Each paused part of a node resumes with a separate event. */
     if (kind == COMMAND_RESUME)
         return (event->kind == EVENT_RESUME || event->kind == EVENT_CUSTOM) &&
                !set_has(state_resumable(self->state), event->node);
@@ -228,7 +223,7 @@ void runner_on_event(struct runner *self, const struct event *event) {
     if (is_suspended(self))
         return;
 
-    /* The start-up is over; the scenario's time counts from here. */
+    /* Startup is complete; the scenario's time counts from here. */
     if (event->kind == EVENT_READY) {
         self->origin_us = event->t_us;
         self->done_us = event->t_us;
@@ -246,10 +241,10 @@ void runner_on_event(struct runner *self, const struct event *event) {
         command_info_of(&event->command) == command_info_of(&self->submitted)) {
         self->pending_commands--;
 
-        /* Only now is it known who will resign.  A program is free to ignore the request. */
+        /* The resigning node is known only now.  External programs may ignore the request. */
         if (self->submitted.kind == COMMAND_RESIGN && state->subject->has_known_rules) {
-            /* Claimants are the nodes with the role of leader, whether or not their lease runs.
-             * One that is paused cannot obey. */
+            /* Claimants are nodes in the leader role, with or without a valid lease.  A paused node
+             * cannot resign. */
             const struct node_set leaders =
                 set_intersect(state_claimants(state), state_running(state));
             self->awaited_nodes =
@@ -257,13 +252,13 @@ void runner_on_event(struct runner *self, const struct event *event) {
         }
     }
 
-    /* A node that has stopped, for whatever reason, will have no more events. */
+    /* A stopped node produces no more events. */
     if (is_effect(self, event) ||
         (event->kind == EVENT_STOP && !state->node[event->node].is_restarting))
         self->awaited_nodes = set_without(self->awaited_nodes, event->node);
 }
 
-/* ---- playing a line -------------------------------------------------------------------------- */
+/* ---- executing a line ---- */
 
 /* Ends the current line at done_us and moves on.  Always returns false: there is no action yet. */
 static bool next_line(struct runner *self, int64_t done_us) {
@@ -283,14 +278,13 @@ static bool wait_until(int64_t until_us, struct runner_action *out) {
     return true;
 }
 
-/* Sets the remark that is shown with the current page to prefix + text; `is_failure` marks it as
- * bad news. */
+/* Sets the note that is shown with the current page to `prefix` + `text`. */
 static void note(struct runner *self, bool is_failure, const char *prefix, const char *text) {
     self->this_page.is_failure = is_failure;
     text_format(self->this_page.note, sizeof self->this_page.note, "%s%s", prefix, text);
 }
 
-/* Adds one more reason to the parentheses that end the text of a failure. */
+/* Adds a reason inside the parentheses that end a failure's text. */
 static void add_reason(struct runner_action *failure, const char *reason) {
     char before[EVENT_TEXT_BYTES];
     text_copy(before, sizeof before, failure->text);
@@ -298,8 +292,8 @@ static void add_reason(struct runner_action *failure, const char *reason) {
                 reason);
 }
 
-/* Adds the current statement.  Readers convert `2P` by the header's timers, so it is converted here
- * if those no longer hold. */
+/* Appends the current statement.  Trace readers convert `2P` with the header's timers, so it is
+ * converted here if the timers have changed. */
 static void print_statement(const struct runner *self, struct text *out) {
     struct text written = text_local(EVENT_TEXT_BYTES);
     statement_print(current(self), &written);
@@ -330,7 +324,7 @@ static bool report_result(struct runner *self, bool is_met, int64_t now_us, int6
     if (!is_met && no_store != NULL)
         add_reason(out, no_store);
 
-    /* This is part of the text, so that it reaches the trace and all that is made of it. */
+    /* Make this part of the text, so that it reaches the trace and all reports. */
     if (!is_met && self->lines[self->index].extra_index > 0 &&
         !self->state->subject->has_known_rules)
         add_reason(out, EXTRA_REQUIREMENT_TEXT);
@@ -360,13 +354,12 @@ void runner_finish(struct runner *self, int64_t scenario_end_us, int64_t now_us,
         return;
 
     add_reason(out, "the run ended as soon as this line began: add `for` and a time");
-    out->interval =
-        (struct condition_interval){ .needs_leader = false }; /* no machine is to blame */
+    out->interval = (struct condition_interval){ .needs_leader = false }; /* not timing-related */
 }
 
-/* Is waiting pointless, because all programs have ended and there is no reader to start them
- * again?  An `outage below` is waited for even then, since the outage grows until it fails, and
- * so is a condition with `for`, which may well hold. */
+/* Returns true if all programs have exited and there is no user to restart them.  `outage below`
+ * still waits, since the outage grows until it fails, and so do conditions with `for`, which may
+ * hold. */
 static bool is_wait_futile(const struct runner *self) {
     const struct state *state = self->state;
     if (!state->subject->runs_command || self->is_interactive ||
@@ -380,8 +373,8 @@ static bool is_wait_futile(const struct runner *self) {
     return started && set_is_empty(state_live(state));
 }
 
-/* Sets *out to a note that the current `wait` ends although its condition is not true.  The line
- * ends with the event of that note.  Always returns true. */
+/* Sets *out to a `note` command saying that the current `wait` timed out.  The line ends with that
+ * command's event.  Always returns true. */
 static bool note_wait_timeout(struct runner *self, int64_t now_us, struct runner_action *out) {
     out->kind = RUNNER_SUBMIT;
     out->command_count = 1;
@@ -400,15 +393,15 @@ static bool note_wait_timeout(struct runner *self, int64_t now_us, struct runner
     return true;
 }
 
-/* Advances a line that watches a condition: waits on, or ends the line.  Events at the deadline
- * still count, so an `expect` fails only after it; but one with `for` fails as soon as it is
- * interrupted.  A `wait` or a riddle never fails, and the reader can skip it with Enter. */
+/* Advances a line that waits for a condition.  Events at the deadline still count, so an `expect`
+ * fails only after it; with `for`, it fails as soon as the condition is false.  A `wait` or a
+ * `riddle` never fails, and the user can skip it with Enter. */
 static bool advance_watch(struct runner *self, int64_t now_us, struct runner_action *out) {
     watch(self, now_us);
     const struct condition *condition = &current(self)->condition;
     const bool is_expect = current(self)->kind == STATEMENT_EXPECT,
                is_met = self->satisfied_us != TIME_NEVER;
-    /* A condition with `for` must have held without a break since the line began. */
+    /* A condition with `for` must have held continuously since the line began. */
     const bool has_failed =
         (is_expect && condition->is_sustained && self->watch.since_us != self->start_us) ||
         condition_is_unsatisfiable(&self->watch, condition, self->state, now_us);
@@ -416,15 +409,14 @@ static bool advance_watch(struct runner *self, int64_t now_us, struct runner_act
 
     if (!is_met && !has_failed && !self->is_key_pressed && !is_wait_futile(self) &&
         now_us <= end_us) {
-        /* Wake when time alone may change the answer (TIME_NEVER if it cannot), or just after
-         * the deadline. */
+        /* Wake up when the result may change without an event, or just after the deadline. */
         const int64_t recheck_us = condition_recheck_us(&self->watch, self->state, now_us);
         return wait_until(time_min(recheck_us, end_us + 1), out);
     }
 
     const int64_t done_us = is_met ? self->satisfied_us : time_min(now_us, end_us);
 
-    /* If the wait took time, the last page must not close while the reader watches. */
+    /* If the wait took time, keep the last page open so that the user sees the result. */
     self->keeps_page_open =
         !self->is_key_pressed &&
         (self->keeps_page_open || (done_us > self->start_us && is_last_page(self)));
@@ -433,8 +425,8 @@ static bool advance_watch(struct runner *self, int64_t now_us, struct runner_act
         self->this_page.pauses_clock = true;
         self->keeps_page_open = true;
 
-        /* scenario_solution() is the index of the `expect` that ends the solution, which
-         * next_line() then passes.  The parser has made sure that there is one. */
+        /* scenario_solution() returns the index of the `expect` that ends the solution, which
+         * next_line() then skips.  The parser guarantees that it exists. */
         self->index = scenario_solution(self->lines, self->count, self->index);
         self->is_interrupted = false;
     }
@@ -444,7 +436,7 @@ static bool advance_watch(struct runner *self, int64_t now_us, struct runner_act
     return is_expect ? report_result(self, is_met, now_us, done_us, out) : next_line(self, done_us);
 }
 
-/* Starts to watch the current line's condition.  It may need a command first. */
+/* Starts watching the current line's condition, which may need a command first. */
 static bool begin_watch(struct runner *self, int64_t now_us, struct runner_action *out) {
     self->stage = STAGE_WATCH;
     condition_watch_reset(&self->watch);
@@ -457,15 +449,14 @@ static bool begin_watch(struct runner *self, int64_t now_us, struct runner_actio
     return true;
 }
 
-/* Returns the nodes that will soon obey the command with an event: those that are not yet in the
- * state it asks for.  A midway command acts only during some later write or answer, so nobody is
- * waited for. */
+/* Returns the nodes that will confirm the command with an event, i.e. those not yet in the
+ * requested state.  A midway command acts only during a later write or reply, so no node is
+ * awaited. */
 static struct node_set affected_by(const struct command *command, const struct state *state) {
     struct node_set affected = SET_EMPTY;
     for (uint8_t node = 0; node < state->elect.nodes && !command_is_deferred(command); node++) {
         const struct state_node *node_state = &state->node[node];
-        const bool live =
-            node_state->live || !node_state->started; /* all start before the clock leaves 0 */
+        const bool live = node_state->live || !node_state->started; /* all nodes start at time 0 */
         if ((command_kills(command->kind) && live) || (command->kind == COMMAND_REVIVE && !live) ||
             (command->kind == COMMAND_PAUSE && live && !node_state->paused_by_command) ||
             (command->kind == COMMAND_RESUME && set_has(state_resumable(state), node)))
@@ -475,9 +466,9 @@ static struct node_set affected_by(const struct command *command, const struct s
     return set_intersect(affected, command->nodes);
 }
 
-/* Returns until when a line waits for the leader that its words need.  The bound of the built-in
- * election is for an old lease and its votes to run out, and for the next pre-vote and election,
- * which get four trips round the ring (ring_us each).  It does not hold for programs. */
+/* Returns how long a line waits for the leader that its selectors need.  For the built-in election,
+ * this allows for an old lease and its votes to expire, plus a pre-vote and an election (four trips
+ * round the ring).  Other subjects use the wait timeout. */
 static int64_t leader_deadline_us(const struct runner *self) {
     const struct timers *timers = &self->state->elect.timers;
     if (!self->state->subject->has_known_rules)
@@ -487,17 +478,16 @@ static int64_t leader_deadline_us(const struct runner *self) {
            timers->pre_vote_interval_us + 4 * timers->ring_us;
 }
 
-/* Is the command a fault whose words, such as `next`, stand only for nodes that are down?  What is
- * expected after it would then test nothing.  `all` and names may be down on purpose. */
+/* Returns true for a fault whose selectors, such as `next`, match only nodes that are down, which
+ * would make later expectations vacuous.  `all` and named nodes may be down on purpose. */
 static bool targets_only_down_nodes(const struct runner *self, const struct command *command) {
     const uint16_t selectors = current(self)->selectors.selectors[0];
     return command_has(command, NEEDS_LIVE_NODE) && (selectors & ~(1u << SELECTOR_ALL)) != 0 &&
            set_is_empty(set_intersect(command->nodes, state_live(self->state)));
 }
 
-/* Sets *out to the commands of the current line, and notes which events will show their effect.
- * If they need a leader and there is none, it waits for one as long as an election may take, and
- * then reports a failure. */
+/* Sets *out to the commands of the current line, and records which events will confirm them.  If
+ * they need a leader and there is none, waits as long as an election may take, and then fails. */
 static bool submit(struct runner *self, int64_t now_us, struct runner_action *out) {
     const struct state *state = self->state;
     const struct subject_scenario *hooks = subject_scenario_of(state->subject);
@@ -534,8 +524,8 @@ static bool submit(struct runner *self, int64_t now_us, struct runner_action *ou
     self->stage = STAGE_EFFECT;
     self->start_us = now_us;
     self->pending_commands = out->command_count;
-    /* The commands of one line are all of one kind.  There are several only for links, and those
-     * await no node, so the first stands for all. */
+    /* All commands of a line have the same kind.  Only link commands come in groups, and those
+     * await no node, so the first is representative. */
     self->submitted = out->command[0];
     self->responding_nodes = hooks->responding_nodes != NULL
                                  ? hooks->responding_nodes(&self->submitted, state)
@@ -545,18 +535,17 @@ static bool submit(struct runner *self, int64_t now_us, struct runner_action *ou
     return true;
 }
 
-/* Advances an `ask`, a `wait key` or a question: waits until the reader has acted or pressed a
- * key. */
+/* Advances an `ask`, a `wait key` or a question, once the user has acted or pressed a key. */
 static bool await_user(struct runner *self, int64_t now_us, struct runner_action *out) {
     const bool done = self->satisfied_us != TIME_NEVER;
     if (!done && !self->is_key_pressed)
         return wait_until(TIME_NEVER, out);
 
     self->is_page_read = true;
-    /* What was asked for has effects to watch, so its page stays; a key or a guess has none. */
+    /* Keep the page open after an `ask`, so that the user can watch its effects. */
     self->keeps_page_open = self->stage == STAGE_ASK;
     if (self->stage == STAGE_ASK && !done)
-        return submit(self, now_us, out); /* the reader pressed Enter to have it done */
+        return submit(self, now_us, out); /* the user pressed Enter to have it executed */
 
     /* A question is several `choice` lines in a row; go to the last of them. */
     if (self->stage == STAGE_CHOICE)
@@ -565,8 +554,8 @@ static bool await_user(struct runner *self, int64_t now_us, struct runner_action
     return next_line(self, now_us);
 }
 
-/* Starts the current line, whose time has come.  Without a reader, an `ask` is carried out, and
- * riddles, keys and questions are passed over. */
+/* Starts the current line.  In non-interactive mode, an `ask` is executed, and `riddle` lines, keys
+ * and questions are skipped. */
 static bool begin_line(struct runner *self, int64_t now_us, struct runner_action *out) {
     const struct statement *statement = current(self);
     self->start_us = now_us;
@@ -583,8 +572,8 @@ static bool begin_line(struct runner *self, int64_t now_us, struct runner_action
             return begin_watch(self, now_us, out);
         break;
     case STATEMENT_EXPECT:
-        /* `never leader` gets a player of its own, so that the lines below go on meanwhile.  The
-         * caller makes that one, with `in_background` set, for the line in out->background. */
+        /* `never leader` gets its own runner, so that later lines run concurrently.  The caller
+         * creates that runner, with `in_background` set, for the line in out->background. */
         if (self->in_background || !condition_has(&statement->condition, IS_INVARIANT))
             return begin_watch(self, now_us, out);
         out->kind = RUNNER_BACKGROUND;
@@ -596,7 +585,7 @@ static bool begin_line(struct runner *self, int64_t now_us, struct runner_action
             return submit(self, now_us, out);
         self->stage = STAGE_ASK;
         self->ask_leader = NODE_NONE;
-        /* Find out who `leader` is, and pass over an `ask` whose result is in place already. */
+        /* Resolve `leader`, and skip an `ask` whose effect is already in place. */
         runner_on_time(self, now_us);
         if (user_has_acted(self, NULL))
             break;
@@ -604,7 +593,7 @@ static bool begin_line(struct runner *self, int64_t now_us, struct runner_action
         return wait_until(TIME_NEVER, out);
     case STATEMENT_SAY:
         self->page = self->index;
-        /* The page is this `say` and those that directly follow it; go to its last line. */
+        /* A page is a run of consecutive `say` lines; go to the last of them. */
         self->page_lines = scenario_page_lines(self->lines, self->count, self->index);
         self->index += self->page_lines - 1;
         self->is_page_read = false;
@@ -632,8 +621,7 @@ static bool begin_line(struct runner *self, int64_t now_us, struct runner_action
         break;
     }
     case STATEMENT_STOP_CLOCK:
-        /* The dashboard reads these: it stops its clock while it waits for the reader, or slows
-         * it down. */
+        /* The dashboard reads these flags to stop or slow down its clock. */
         self->this_page.pauses_clock = true;
         self->keeps_page_open = true;
         break;
@@ -648,12 +636,11 @@ static bool begin_line(struct runner *self, int64_t now_us, struct runner_action
     return next_line(self, now_us);
 }
 
-/* Does the line follow the previous one without a delay? */
 static bool is_immediate(const struct scenario_line *line) {
     return line->is_relative && line->time.amount == 0;
 }
 
-/* Does the next line replace the text on display? */
+/* Returns true if the next line replaces the displayed text. */
 static bool page_ends(const struct runner *self) {
     return self->index == self->count || current(self)->kind == STATEMENT_SAY ||
            current(self)->kind == STATEMENT_END;
@@ -672,14 +659,14 @@ bool runner_awaits_page_turn(const struct runner *self) {
     return !self->is_page_read && !shown_below;
 }
 
-/* Waits until the page is turned and the current line is due, and then begins it.  A line that
- * is marked `built-in` is skipped if the nodes are not the built-in election. */
+/* Starts the current line once the page is turned and the line is due.  Lines marked `built-in` are
+ * skipped for other subjects. */
 static bool await_line(struct runner *self, int64_t now_us, struct runner_action *out) {
     const struct elect_config *elect = &self->state->elect;
     if (runner_awaits_page_turn(self))
         return wait_until(TIME_NEVER, out);
     if (self->is_page_turned)
-        self->done_us = now_us; /* reading takes none of the scenario's time */
+        self->done_us = now_us; /* reading time does not count as scenario time */
     self->is_page_turned = false;
 
     if (self->index == self->count) {
@@ -688,7 +675,7 @@ static bool await_line(struct runner *self, int64_t now_us, struct runner_action
     }
 
     if (self->lines[self->index].is_built_in_only && !self->state->subject->has_known_rules) {
-        /* Its delay gives a fault time to act, and real processes take a failover to notice one. */
+        /* The delay lets a fault take effect; real processes need a failover time to notice it. */
         if (self->state->subject->runs_in_real_time && !is_immediate(&self->lines[self->index])) {
             const int64_t resume_us = due_us(self) + elect->timers.vote_timeout_us;
             if (now_us < resume_us)
@@ -702,7 +689,7 @@ static bool await_line(struct runner *self, int64_t now_us, struct runner_action
     if (now_us >= due_us(self))
         return begin_line(self, now_us, out);
 
-    /* A delay lets the run go on, which the reader is to see before the last page closes. */
+    /* Let the user see what happens during the delay before the last page closes. */
     self->keeps_page_open |= !page_ends(self) && is_last_page(self);
     return wait_until(due_us(self), out);
 }
@@ -753,7 +740,7 @@ const char *runner_next_text(struct runner *self) {
     return NULL;
 }
 
-/* ---- long waits ------------------------------------------------------------------------------ */
+/* ---- describing waits ---- */
 
 bool runner_describe_wait(const struct runner *self, int64_t now_us, int64_t *since_us,
                           int64_t *until_us, struct text *out) {
@@ -817,7 +804,7 @@ enum runner_wait_limit runner_wait_limit(const struct runner *self) {
                : LIMIT_WITHIN;
 }
 
-/* ---- the reader ------------------------------------------------------------------------------ */
+/* ---- interactive mode ---- */
 
 bool runner_page(const struct runner *self, int64_t now_us, struct runner_page *out) {
     const bool awaits_turn = runner_awaits_page_turn(self);
@@ -857,7 +844,7 @@ bool runner_page(const struct runner *self, int64_t now_us, struct runner_page *
     } else if (self->stage == STAGE_ASK) {
         out->awaits = PAGE_COMMAND;
 
-        /* Show a partition with the names that the reader is going to see. */
+        /* Show a partition with resolved node names. */
         if (current(self)->command.kind == COMMAND_PARTITION &&
             runner_requested_commands(self, requested) == 1)
             command_print(&requested[0], &text);
@@ -877,7 +864,7 @@ bool runner_page(const struct runner *self, int64_t now_us, struct runner_page *
             text_add(&text, "leader");
         else
             condition_print(condition, &text);
-        /* Add the state of the run in brackets, as for a condition that is not met (false). */
+        /* Append the cluster's state in parentheses, as for an unmet condition. */
         if (!self->is_interrupted)
             condition_explain(condition, &self->watch, false, self->state, now_us, &text);
     }
@@ -951,13 +938,13 @@ bool runner_allows(const struct runner *self, const struct command *command) {
     struct command requested[STATEMENT_COMMANDS_MAX];
     const int count = runner_requested_commands(self, requested);
 
-    /* The cut links as they would be after the reader's command, and after those asked for. */
+    /* The cut links after the user's command, and after the requested commands. */
     struct cuts actual = self->state->cuts, expected = actual;
 
     for (int i = 0; i < count; i++) {
-        struct command part = requested[i]; /* what is asked, for only some of its nodes */
+        struct command part = requested[i]; /* the request, restricted to the user's nodes */
         part.nodes = set_intersect(part.nodes, command->nodes);
-        /* A command that is not about cuts must be the one asked for, for some of its nodes. */
+        /* Other than for cuts, the command must be the requested one, for a subset of its nodes. */
         if (!cuts_apply(&expected, &requested[i]) && commands_equal(&part, command))
             return true;
     }

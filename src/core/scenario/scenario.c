@@ -1,4 +1,4 @@
-/* A scenario file: parsing it line by line, and checking it as a whole. */
+/* Parses a scenario file line by line, and validates it as a whole. */
 #include "core/scenario/scenario.h"
 
 #include <string.h>
@@ -30,8 +30,7 @@ struct errors {
     int count, max; /* errors beyond `max` are dropped */
 };
 
-/* Appends an error at this position of the file, unless the list is full.  A line that `repeat`
- * has written out gets its error only once. */
+/* Appends an error, unless the list is full.  A line in a loop gets each error only once. */
 static void add_error(struct errors *errors, uint32_t line, uint32_t column, const char *message) {
     if (errors->count == errors->max)
         return;
@@ -46,8 +45,8 @@ static void add_error(struct errors *errors, uint32_t line, uint32_t column, con
 
 /* ---- one line -------------------------------------------------------------------------------- */
 
-/* Consumes the current word if it is `word`, and tells whether it was.  Unlike with
- * reader_word(), a mismatch does not add it to the expected words that an error message lists. */
+/* Consumes the current word if it is `word`.  Unlike reader_word(), a mismatch does not add `word`
+ * to the expected words in the error message. */
 static bool consume_word(struct reader *in, const char *word) {
     return reader_word_equals(in, word) && reader_word(in, word);
 }
@@ -56,7 +55,7 @@ static bool begins_with_time(const struct reader *in) {
     return reader_starts_with_any(in, "0123456789+-.");
 }
 
-/* Is the line one that is played, rather than a setting or a text about the scenario? */
+/* Returns true if the line is a statement, rather than a setting or metadata. */
 static bool is_timed(const struct reader *in, const struct scenario *scenario) {
     static const char *const untimed_keywords[] = { "beside", "demands", "needs", "requires",
                                                     "suits" };
@@ -69,8 +68,7 @@ static bool is_timed(const struct reader *in, const struct scenario *scenario) {
            statement_begins(in, scenario->count > 0);
 }
 
-/* Reads `[TIME] [built-in] STATEMENT`, and appends it to the scenario's lines.  Without a time
- * it follows the previous line at once. */
+/* Reads `[TIME] [built-in] STATEMENT`, and appends it to the scenario's lines. */
 static bool read_timed(struct reader *in, uint32_t line, struct scenario *out) {
     if (out->count > 0 && out->line[out->count - 1].statement.kind == STATEMENT_END)
         return reader_fail_with(in, "nothing can come after `end`");
@@ -91,7 +89,7 @@ static bool read_timed(struct reader *in, uint32_t line, struct scenario *out) {
     return true;
 }
 
-/* Reads `demands TEXT`.  If the line above it is one, too, it continues that text. */
+/* Reads `demands TEXT`.  Consecutive `demands` lines are joined. */
 static bool read_extra_requirement(struct reader *in, uint32_t line, struct scenario *out) {
     const bool continues =
         out->extra_count > 0 && out->extras[out->extra_count - 1].last_line + 1 == line;
@@ -110,13 +108,13 @@ static bool read_extra_requirement(struct reader *in, uint32_t line, struct scen
            reader_rest_of_line(in, extra->text + length, sizeof extra->text - length);
 }
 
-/* Reads one line of the header: `program NAME`, `beside SETTINGS` (a second run to show next to
- * the first), or any other setting. */
+/* Reads a header line: `program NAME`, `beside SETTINGS` (the comparison cluster), or any other
+ * setting. */
 static bool read_header(struct reader *in, uint32_t line, struct scenario *out) {
     struct settings *header = &out->header;
     if (!settings_have(header, SETTING_PROGRAM) && consume_word(in, "program")) {
-        /* Only a bare name is accepted: nothing in a file may become a command's argument.  It
-         * names one of the example programs that come with ringleader, the "gallery". */
+        /* Accept only the bare name of an example program: nothing in a file may become a command's
+         * argument. */
         header->specified |= SETTING_BIT(PROGRAM);
         header->line[SETTING_PROGRAM] = line;
         out->program_column = reader_column(in);
@@ -135,7 +133,6 @@ static bool read_header(struct reader *in, uint32_t line, struct scenario *out) 
     return reader_rest_of_line(in, out->comparison, sizeof out->comparison);
 }
 
-/* Reads the words after `requires`. */
 static bool read_requirements(struct reader *in, uint32_t line, struct scenario *out) {
     do {
         const int requirement = reader_choice(in, requirement_names, REQUIREMENT_COUNT);
@@ -147,10 +144,9 @@ static bool read_requirements(struct reader *in, uint32_t line, struct scenario 
     return true;
 }
 
-/* Reads a line that is not timed: `demands`, `requires`, `needs`,
- * `intended_for`, or a line of the header.  `is_after_timed` says that a timed line has come before
- * it, which only the header forbids.  `needs` says what the scenario needs of the built-in
- * election, and `intended_for` which programs it is meant for. */
+/* Reads `demands`, `requires`, `needs`, `intended_for` or a header line.  Only header lines are
+ * rejected after a timed line.  `needs` names a required feature of the built-in election, and
+ * `intended_for` the programs that the scenario is intended for. */
 static bool read_untimed(struct reader *in, uint32_t line, bool is_after_timed,
                          struct scenario *out) {
     if (reader_word_equals(in, "demands"))
@@ -165,7 +161,7 @@ static bool read_untimed(struct reader *in, uint32_t line, bool is_after_timed,
     if (reader_word(in, "suits"))
         return reader_rest_of_line(in, out->intended_for, sizeof out->intended_for);
 
-    /* Read it even if it is late, so that an unknown word is reported as unknown. */
+    /* Parse a misplaced line too, so that an unknown word is reported as unknown. */
     const struct reader before = *in;
     if (!read_header(in, line, out))
         return false;
@@ -178,14 +174,14 @@ static bool read_untimed(struct reader *in, uint32_t line, bool is_after_timed,
 
 /* ---- for each X, repeat N -------------------------------------------------------------------- */
 
-/* The lines of a file that are yet to be read.  `line` is the number of the last that was. */
+/* The unread part of a file.  `line` is the number of the last line read. */
 struct source {
     const char *at, *end;
     uint32_t line;
 };
 
-/* Copies a line, with the name of a node, unless that is NODE_NONE, for each word X.  Its columns
- * stay as they are. */
+/* Copies a line, replacing each word X with the name of `node` unless that is NODE_NONE.  Columns
+ * are preserved. */
 static void substitute_loop_variable(const char *text, size_t size, uint8_t node,
                                      struct text *out) {
     static const char separators[] = " \t\r|>#";
@@ -217,8 +213,8 @@ static bool read_loop_line(struct reader *in, uint32_t line, uint8_t node, struc
     return reader_fail_with(in, message);
 }
 
-/* Reads the lines up to and with `done` for one node, or NODE_NONE.  Returns false if the file ends
- * first. */
+/* Reads one iteration of a loop body, including `done`.  `node` is NODE_NONE for `repeat`.  Returns
+ * false if the file ends first. */
 static bool read_loop_body(struct source *source, uint8_t node, struct scenario *out,
                            struct errors *errors) {
     while (source->at < source->end) {
@@ -248,7 +244,7 @@ static bool read_loop_body(struct source *source, uint8_t node, struct scenario 
     return false;
 }
 
-/* Reads the rest of the line `for each X`, and appends the lines below it for each node in turn. */
+/* Reads the rest of `for each X`, and appends the loop body once per node. */
 static bool read_for_each(struct reader *in, struct source *source, struct scenario *out,
                           struct errors *errors) {
     const struct source first = *source;
@@ -265,7 +261,7 @@ static bool read_for_each(struct reader *in, struct source *source, struct scena
     return true;
 }
 
-/* Reads the rest of the line `repeat N`, and appends the lines below it so many times. */
+/* Reads the rest of `repeat N`, and appends the loop body N times. */
 static bool read_repeat(struct reader *in, struct source *source, struct scenario *out,
                         struct errors *errors) {
     const struct source first = *source;
@@ -284,8 +280,8 @@ static bool read_repeat(struct reader *in, struct source *source, struct scenari
 }
 
 void scenario_add_loop_statement(const struct scenario_line *line, int count, struct text *out) {
-    /* A line cannot name a node beside X, for in that node's turn it would do so twice.  So if two
-     * turns differ, all that differs is X. */
+    /* A line cannot name both X and a node, which would be a duplicate in that node's iteration.
+     * So two iterations differ only in X. */
     struct text first = text_local(STATEMENT_MESSAGE_BYTES),
                 second = text_local(STATEMENT_MESSAGE_BYTES);
     statement_print(&line[0].statement, &first);
@@ -312,7 +308,7 @@ void scenario_use_real_times(struct scenario *self, const struct timers *timers)
     }
 }
 
-/* ---- pages, questions and riddles ------------------------------------------------------------ */
+/* ---- lessons ---- */
 
 int scenario_page_lines(const struct scenario_line *lines, int count, int from) {
     int end = from + 1;
@@ -348,8 +344,8 @@ int scenario_solution(const struct scenario_line *lines, int count, int riddle) 
     return -1;
 }
 
-/* Adds an error for each `choice`, `answer` or `riddle` that lacks the other lines it depends
- * on.  A riddle asks the person who reads the lesson to make a condition true. */
+/* Adds an error for each `choice`, `answer` or `riddle` whose related lines are missing.  A
+ * `riddle` asks the user to make a condition true. */
 static void check_questions(const struct scenario *self, struct errors *errors) {
     bool has_page = false;
     for (int i = 0, choices = 0; i < self->count; i++) {
@@ -426,7 +422,7 @@ int scenario_parse(const char *bytes, size_t length, const char *name, struct sc
 
     const bool has_byte_order_mark = length >= 3 && memcmp(bytes, "\xEF\xBB\xBF", 3) == 0;
     struct source source = { bytes + (has_byte_order_mark ? 3 : 0), bytes + length, 0 };
-    bool is_after_timed = false; /* a timed line has been seen */
+    bool is_after_timed = false;
     while (source.at < source.end && errors.count < max) {
         struct reader in;
         size_t size;
@@ -454,7 +450,7 @@ int scenario_parse(const char *bytes, size_t length, const char *name, struct sc
                 continue;
         }
 
-        /* If no error is recorded yet, make one that lists the words that would have fitted. */
+        /* If no error is recorded yet, create one that lists the expected words. */
         (void)reader_fail(&in);
         add_error(&errors, line, in.error.column, in.error.message);
         if (timed && out->count == SCENARIO_LINES_MAX)
@@ -468,12 +464,11 @@ int scenario_parse(const char *bytes, size_t length, const char *name, struct sc
     return errors.count;
 }
 
-/* Does this subject skip the line, because it is marked `built-in`? */
 static bool is_skipped(const struct scenario_line *line, const struct subject *subject) {
     return line->is_built_in_only && !subject->has_known_rules;
 }
 
-/* Returns how many nodes a run needs to have all that the lines name. */
+/* Returns the minimum cluster size that includes all named nodes. */
 static uint8_t count_named_nodes(const struct scenario *self) {
     uint8_t count = 0;
     for (int i = 0; i < self->count; i++) {
@@ -512,7 +507,7 @@ int scenario_validate(const struct scenario *self, const struct trace_header *he
     if (errors.count > 0)
         return errors.count;
 
-    /* The file is right in itself, but the command line has asked for fewer nodes. */
+    /* The file is valid, but the command line has asked for fewer nodes. */
     const uint8_t named = count_named_nodes(self);
     if (settings_have(&self->header, SETTING_NODES) && named <= self->header.nodes &&
         named > header->elect.nodes) {
@@ -530,10 +525,10 @@ int scenario_validate(const struct scenario *self, const struct trace_header *he
         const struct scenario_line *line = &self->line[i];
         const bool skipped = is_skipped(line, header->subject);
         if (line->iteration > 1)
-            continue; /* the first turn of a `for each X` stands for all */
+            continue; /* the first iteration of `for each X` is representative */
 
-        /* A name or word that stands for no node is a mistake even in a line that is skipped.  What
-         * this kind of node cannot do matters only if the line is played. */
+        /* A name or selector that matches no node is an error even in a skipped line.  Unsupported
+         * features matter only if the line is executed. */
         if (!statement_check(&line->statement, header->elect.nodes, &error) ||
             (!skipped && !statement_validate(&line->statement, header, &error)))
             add_error(&errors, line->line, error.column > 1 ? error.column : line->column,
@@ -544,7 +539,7 @@ int scenario_validate(const struct scenario *self, const struct trace_header *he
 }
 
 uint32_t scenario_expected_violations(const struct scenario *self, const struct subject *subject) {
-    /* A line that is skipped excuses no violation. */
+    /* A skipped line does not make a violation expected. */
     uint32_t expected = 0;
     for (int i = 0; i < self->count; i++) {
         if (!is_skipped(&self->line[i], subject))
@@ -584,9 +579,9 @@ struct node_set scenario_expected_exits(const struct scenario *self) {
         if (!is_command || (!command_kills(kind) && kind != COMMAND_SHUTDOWN))
             continue;
 
-        /* who[0] has a bit for each such word in the command. */
+        /* The first list has a bit for each selector in the command. */
         if (statement->selectors.selectors[0] != 0)
-            return SET_EMPTY; /* a word such as `leader` may mean any node */
+            return SET_EMPTY; /* a selector such as `leader` may match any node */
         killed = set_union(killed, statement->command.nodes);
     }
 

@@ -1,4 +1,4 @@
-/* Settings: reading, overriding and printing them by their rows. */
+/* Table-driven parsing, merging and printing of settings. */
 #include "core/scenario/setting.h"
 
 #include <string.h>
@@ -33,8 +33,8 @@ static const struct setting_info common_rows[] = {
 #undef X
 };
 
-/* Returns the row with this number, or NULL after the last.  Sets *end to the number of the rows
- * that it has passed. */
+/* Returns the subject-defined setting with this number, or NULL after the last.  Sets *end to the
+ * number of settings visited, including the common ones. */
 static const struct setting_info *find_custom_row(unsigned number, unsigned *end) {
     const struct setting_info *listed = NULL;
     *end = SETTING_CUSTOM;
@@ -93,7 +93,7 @@ uint64_t settings_supported_by(const struct subject *subject) {
     return supported & ~hooks->excluded;
 }
 
-/* Is its value a text that only the command line can give, and that needs quotes there? */
+/* Returns true if the value is free text that only the command line accepts, and needs quoting. */
 static bool is_quoted(enum setting setting) {
     const enum setting_type type = setting_row(setting)->type;
     return type == VALUE_COMMAND || type == VALUE_COMMANDS || type == VALUE_PATTERN ||
@@ -175,7 +175,7 @@ static bool read_rules(struct reader *in, struct settings *self) {
     if (!reader_has_word(in))
         return reader_fail_with(in, "expected a rule (ringleader list rules)");
 
-    /* Suggest the most similar rule, if any is close.  A word too long for `word` is just cut. */
+    /* Suggest the most similar rule, if any is close.  Overlong words are truncated. */
     struct text word = text_local(40);
     text_add_n(&word, in->text + in->word_start, in->word_end - in->word_start);
     const char *nearest = text_closest_match(word.data, choices, (size_t)count);
@@ -183,7 +183,7 @@ static bool read_rules(struct reader *in, struct settings *self) {
                         nearest != NULL ? text_temp("; did you mean `%s`?", nearest) : "");
 }
 
-/* Reads the names of the voters, of which there must be one at least. */
+/* Reads the names of at least one voter. */
 static bool read_voters(struct reader *in, struct settings *self) {
     uint8_t node;
     self->programs.voters = SET_EMPTY;
@@ -210,8 +210,8 @@ static bool read_other(struct reader *in, enum setting setting, struct settings 
     case SETTING_RING:
         self->ring.count = 0;
 
-        /* The reader refuses a node that is named twice, so the array cannot overflow.  It also
-         * notes the column of each name, for settings_check(). */
+        /* The reader rejects duplicate nodes, so the array cannot overflow.  It also records the
+         * column of each name, for settings_check(). */
         while (reader_node(in, &node))
             self->ring.node[self->ring.count++] = node;
         memcpy(self->ring.column, in->node_column, sizeof self->ring.column);
@@ -306,9 +306,8 @@ bool settings_read(struct settings *self, struct reader *in, uint32_t line) {
     return reader_fail(in);
 }
 
-/* Stores a shell command in `text`, a part of the setting's value, without the blanks around it.
- * The program `none` is stored as "", the built-in election.  Returns false, with *error, if the
- * command is empty or too long. */
+/* Trims a shell command and stores it in `text`, which is part of the setting's value.  The program
+ * `none` is stored as "", the built-in election.  Fails if the command is empty or too long. */
 static bool set_command(struct settings *self, enum setting setting, struct text text,
                         const char *command, struct statement_error *error) {
     command += strspn(command, " ");
@@ -332,7 +331,7 @@ static bool set_command(struct settings *self, enum setting setting, struct text
            statement_fail(error, 1, "expected a program, such as ./raft or python3 raft.py");
 }
 
-/* Stores a command after those that the setting has.  Returns false, with *error, if it cannot. */
+/* Appends a command to a repeatable setting. */
 static bool add_command(struct settings *self, enum setting setting, const char *command,
                         struct statement_error *error) {
     const struct setting_info *row = setting_row(setting);
@@ -346,7 +345,7 @@ static bool add_command(struct settings *self, enum setting setting, const char 
     return statement_fail(error, 1, "at most %d of them", (int)(row->bytes / PROGRAM_BYTES));
 }
 
-/* Does a regular expression refer to a group by its number, as \1 and \g{1} do? */
+/* Returns true if the regular expression has a numbered backreference, such as \1 or \g{1}. */
 static bool has_numbered_reference(const char *pattern) {
     for (const char *at = pattern; (at = strchr(at, '\\')) != NULL && at[1] != '\0'; at += 2) {
         const char *number = at[1] == 'g' ? at + 2 + (at[2] == '{') : at + 1;
@@ -357,8 +356,7 @@ static bool has_numbered_reference(const char *pattern) {
     return false;
 }
 
-/* Stores a regular expression, as an alternative to those that the setting has.  Returns false,
- * with *error, if it cannot. */
+/* Appends a regular expression to the setting as another alternative. */
 static bool add_pattern(struct settings *self, enum setting setting, const char *pattern,
                         struct statement_error *error) {
     const struct setting_info *row = setting_row(setting);
@@ -385,7 +383,7 @@ static bool add_pattern(struct settings *self, enum setting setting, const char 
     return true;
 }
 
-/* Stores a path after those that the setting has.  Returns false, with *error, if it cannot. */
+/* Appends a path to a repeatable setting. */
 static bool add_path(struct settings *self, enum setting setting, const char *path,
                      struct statement_error *error) {
     const struct setting_info *row = setting_row(setting);
@@ -432,7 +430,7 @@ bool settings_set(struct settings *self, enum setting setting, const char *value
     struct reader in;
     reader_init(&in, copy.data, copy.length, NODES_MAX);
 
-    /* The reader would take the rest for a comment, and silently ignore it. */
+    /* The reader would treat the rest as a comment, and silently ignore it. */
     if (memchr(copy.data, '#', copy.length) != NULL)
         (void)reader_fail_with(&in, "`#` is not allowed here");
     if (copy.truncated)
@@ -480,13 +478,13 @@ bool settings_parse(struct settings *self, const char *line, struct statement_er
 
         struct reader in;
         reader_init(&in, copy.data + at, end - at, NODES_MAX);
-        /* An empty item is skipped.  The line number 1 is a stand-in, and is cleared below.  The
-         * column of an error counts from the item, so add where that begins. */
+        /* Empty items are skipped.  Line number 1 is a placeholder, cleared below.  Error columns
+         * are relative to the item, so add its offset. */
         if ((in.failed || reader_has_word(&in)) && !settings_read(self, &in, 1))
             return statement_fail(error, in.error.column + (uint32_t)at, "%s", in.error.message);
     }
 
-    memset(self->line, 0, sizeof self->line); /* they come from no file */
+    memset(self->line, 0, sizeof self->line); /* not from a file */
     return true;
 }
 
@@ -503,8 +501,7 @@ void settings_override(struct settings *self, const struct settings *overrides) 
         self->line[i] = overrides->line[i];
     }
 
-    /* The loop has replaced the broken rules if `overrides` gives any; put the earlier ones back.
-     */
+    /* The loop may have replaced the broken rules; restore the earlier ones. */
     self->broken_rules.bits |= broken_before;
     self->break_none |= overrides->break_none;
     self->specified |= overrides->specified;
@@ -546,7 +543,7 @@ bool settings_check_voters(const struct settings *self, struct statement_error *
                           node_name(unknown), node_name(self->nodes - 1));
 }
 
-/* Sets the values, but not which of them count as given. */
+/* Copies the values, without marking them as specified. */
 static void copy_from_header(const struct trace_header *header, struct settings *out) {
     const struct elect_config *elect = &header->elect;
     settings_init(out);
@@ -586,19 +583,20 @@ void settings_from_header(const struct trace_header *header, struct settings *ou
     struct settings all;
     copy_from_header(header, &all);
 
-    /* Zero or "" means "not given", except for these three, where 0 is a value like any other. */
+    /* Zero or "" means unspecified, except for these three, where 0 is a valid value. */
     all.specified = SETTING_BIT(QUORUM) | SETTING_BIT(SEED) | SETTING_BIT(DRIFT);
     for (enum setting i = 0; i < settings_count(); i++)
         all.specified |= (uint64_t)!is_zero(&all, i) << i;
     all.specified &= settings_supported_by(header->subject);
 
-    /* What else the subject has noted in the header is no setting, and must reach no other run. */
+    /* The rest of the subject's private data is not a setting, and must not leak into another
+     * run. */
     *out = all;
     memset(out->programs.private_data, 0, sizeof out->programs.private_data);
     settings_override(out, &all);
 }
 
-/* add_value() for a setting whose row says all about it. */
+/* Implements add_value() for settings that need no special case. */
 static void add_by_row(const struct settings *self, const struct setting_info *row,
                        struct text *out) {
     const void *member = (const char *)self + row->offset;
@@ -612,7 +610,7 @@ static void add_by_row(const struct settings *self, const struct setting_info *r
         text_addf(out, " %s", (const char *)member);
 }
 
-/* Adds each word of the value after a blank, without quotes.  A flag has none. */
+/* Appends each word of the value after a blank, unquoted.  A flag has no value. */
 static void add_value(const struct settings *self, enum setting setting, struct text *out) {
     switch (setting) {
     case SETTING_NODES:
@@ -657,13 +655,13 @@ static void add_value(const struct settings *self, enum setting setting, struct 
     }
 }
 
-/* Does the setting keep the values of a repeated option apart? */
+/* Returns true if the values of a repeated option are stored separately. */
 static bool has_items(enum setting setting) {
     return setting_row(setting)->type == VALUE_PATHS ||
            setting_row(setting)->type == VALUE_COMMANDS;
 }
 
-/* Adds each of those values as a word for a shell, after `before` and a blank. */
+/* Appends each value of a repeated option, shell-quoted, after `before` and a blank. */
 static void add_items(const struct settings *self, enum setting setting, const char *before,
                       struct text *out) {
     const struct setting_info *row = setting_row(setting);
@@ -681,7 +679,7 @@ static void add_items(const struct settings *self, enum setting setting, const c
     }
 }
 
-/* Adds a blank or `=`, and the value as one word for a shell, with a list as in A+C+B. */
+/* Appends a blank or `=`, and the value as one shell word; lists are written as A+C+B. */
 static void add_option_value(const struct settings *self, enum setting setting, struct text *out) {
     struct text value = text_local(2 * PROGRAM_BYTES);
     add_value(self, setting, &value);

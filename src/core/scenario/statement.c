@@ -1,5 +1,5 @@
-/* One statement of a scenario or of the dashboard's prompt: reading, checking, printing and
- * resolving it. */
+/* Parses, validates, prints and resolves one statement of a scenario or of the dashboard's
+ * prompt. */
 #include "core/scenario/statement.h"
 
 #include <stdarg.h>
@@ -99,17 +99,16 @@ bool statement_fail_if(struct statement_error *error, const char *message) {
     return message == NULL || statement_fail(error, 1, "%s", message);
 }
 
-/* Is the word after the current one a node's name, or a word such as `leader`? */
+/* Returns true if the next word is a node name or a selector. */
 static bool nodes_follow(const struct reader *in) {
     struct reader ahead = *in;
     struct unresolved selectors = { 0 };
     struct node_set names;
     const char *skipped;
 
-    ahead.node_count = NODES_MAX; /* even a node that this run lacks shows what was meant */
+    ahead.node_count = NODES_MAX; /* even a nonexistent node shows the intent */
 
-    /* Skip the current word, and try to read a list of nodes, as the statement's first (0).
-     * Only whether there is one matters. */
+    /* Skip the current word, and test whether a node list follows. */
     (void)reader_any_word(&ahead, &skipped);
     return node_list_read(&ahead, 0, &selectors, &names);
 }
@@ -164,7 +163,7 @@ bool statement_read(struct reader *in, struct statement *out) {
      * keyword. */
     bool is_ok = command_read(in, &out->command, &out->selectors);
     for (unsigned kind = STATEMENT_EXPECT; kind < STATEMENT_KIND_COUNT && !is_ok; kind++) {
-        /* `wait key` is read as a `wait`, and told apart by its arguments. */
+        /* `wait key` is read as a `wait`, and distinguished by its arguments. */
         if (kind == STATEMENT_KEY || !reader_word(in, keywords[kind]))
             continue;
         out->kind = (enum statement_kind)kind;
@@ -235,14 +234,13 @@ void statement_print(const struct statement *self, struct text *out) {
         text_addf(out, " within %s", short_symbolic_duration(condition->duration).data);
 }
 
-/* ---- from words to nodes --------------------------------------------------------------------- */
+/* ---- resolving selectors ---- */
 
-/* Is this word in the bit mask `selectors`? */
 static bool has_selector(uint16_t selectors, enum selector selector) {
     return (selectors >> selector & 1u) != 0;
 }
 
-/* Returns the word for the nodes of a kind, which must not be KIND_MEMBER. */
+/* Returns the selector for nodes of `kind`, which must not be KIND_MEMBER. */
 static enum selector selector_of_kind(enum kind kind) {
     _Static_assert(SELECTOR_PROXY - SELECTOR_WITNESS == KIND_PROXY - KIND_WITNESS,
                    "each kind has a word");
@@ -262,8 +260,8 @@ struct node_set selector_follower_candidates(const struct state *state, uint8_t 
     return set_is_empty(electable) ? connected : electable;
 }
 
-/* Of two nodes that claim to lead the store, is `node` rather its leader than `other`?  The other
- * may be paused or partitioned, and not know of its successor yet. */
+/* Returns true if `node` has a better claim than `other` to lead the store.  A stale claimant may
+ * be paused or partitioned, and unaware of its successor. */
 static bool outranks(const struct state *state, uint8_t node, uint8_t other) {
     const struct node_set awake =
         set_intersect(state_running(state), state->voters.by_status[VOTER_STATUS_STORE]);
@@ -328,7 +326,7 @@ static struct node_set first_follower(const struct selector_context *self) {
     return SET_EMPTY;
 }
 
-/* Returns the nodes of a store, those of other kinds, and those that neither vote nor can lead. */
+/* Returns store nodes, non-members, and nodes that neither vote nor can lead. */
 static struct node_set non_participants(const struct selector_context *self) {
     const struct participation *participation = &self->participation;
     const struct node_set passive =
@@ -337,7 +335,7 @@ static struct node_set non_participants(const struct selector_context *self) {
                      set_union(self->stores, kinds_non_members(&self->kinds)));
 }
 
-/* Returns the first node after self->first in the ring that can lead, or else that has a vote, as a
+/* Returns the first node after the anchor in the ring that can lead, or else the first voter, as a
  * set that may be empty. */
 static struct node_set next_of(const struct selector_context *self) {
     const uint8_t *next = self->elect->next;
@@ -354,10 +352,9 @@ static struct node_set next_of(const struct selector_context *self) {
     return voter;
 }
 
-/* Returns self->first and the voters after it in the ring, as many as are less than half of all
- * voters.  The last other node that can lead is left to the majority, and so are the voters of
- * other kinds.  The set is empty if
- * self->first is half of the voters by itself. */
+/* Returns the anchor and the voters after it in the ring, up to just under half of all voters.  The
+ * last other electable node, and non-member voters, are left to the majority.  The set is empty if
+ * the anchor alone is half of the voters. */
 static struct node_set minority_of(const struct selector_context *self) {
     const struct node_set all = set_all(self->elect->nodes);
     const struct node_set voters = set_minus(all, self->participation.non_voters);
@@ -419,10 +416,9 @@ bool selectors_have_empty_minority(const struct selector_context *self,
            set_is_empty(minority_of(self));
 }
 
-/* Expands a command on links, such as `cut leader others`, into `out`: one command for each
- * link, or for each pair of nodes if it acts in both directions. words[0] stands for the senders
- * and words[1] for the receivers, where the command names no node.  Returns the number of
- * commands. */
+/* Expands a link command, such as `cut leader others`, into one command per link, or per pair of
+ * nodes if it acts in both directions.  selectors[0] gives the senders and selectors[1] the
+ * receivers, unless the command names a node.  Returns the number of commands. */
 static int resolve_links(const struct command *command, const uint16_t selectors[2],
                          const struct selector_context *context, struct command *out) {
     const struct node_set from = command->from != NODE_NONE
@@ -460,7 +456,7 @@ int statement_commands(const struct statement *self, const struct selector_conte
     REQUIRE(self->kind == STATEMENT_COMMAND || self->kind == STATEMENT_ASK);
 
     for (int i = 0; i < NODES_MAX; i++) {
-        /* `next`, `others`, `minority` and `majority` are relative to context->first. */
+        /* `next`, `others`, `minority` and `majority` are relative to the anchor. */
         const bool needs_anchor = (selectors[i] & SELECTORS_GROUP) != 0 ||
                                   has_selector(selectors[i], SELECTOR_OLD_LEADER);
         if (has_selector(selectors[i], SELECTOR_STORE) && set_is_empty(context->stores))
@@ -477,18 +473,18 @@ int statement_commands(const struct statement *self, const struct selector_conte
     }
 
     struct command command = self->command;
-    /* A delay such as `2P` is known only now; one in plain time is in the command already. */
+    /* A delay such as `2P` is converted only now; an absolute delay is already in the command. */
     if (self->selectors.delay.unit != DURATION_US)
         command.delay_us = timers_duration_us(&context->elect->timers, self->selectors.delay);
-    /* The commands on links are `heal`, `cut`, and the faults of messages, such as `delay` and
-     * `loss`.  `out` has space for one on every link. */
+    /* Link commands are `heal`, `cut`, and message faults such as `delay` and `loss`.  `out` has
+     * space for one command per link. */
     if (command_affects_links(&command) && (selectors[0] != 0 || selectors[1] != 0))
         return resolve_links(&command, selectors, context, out);
 
     /* Only a partition has groups. */
     if (command.group_count == 0)
         command.nodes = set_union(command.nodes, selectors_resolve(context, selectors[0]));
-    /* Among few voters, a word such as `minority` may stand for nobody. */
+    /* With few voters, a selector such as `minority` may match no node. */
     if (command.group_count == 0 && selectors[0] != 0 && set_is_empty(command.nodes))
         return 0;
 
@@ -510,7 +506,7 @@ int statement_commands(const struct statement *self, const struct selector_conte
     if (set_count(command.nodes) > 1 && !command_has(&command, HAS_PEERS))
         command.nodes = set_minus(command.nodes, command.target);
 
-    /* A node belongs to the group that names it, or else to the first whose word includes it. */
+    /* A node belongs to the group that names it, or else to the first group that selects it. */
     struct node_set assigned = SET_EMPTY;
     for (uint8_t i = 0; i < command.group_count; i++)
         assigned = set_union(assigned, command.group[i]);
@@ -519,12 +515,12 @@ int statement_commands(const struct statement *self, const struct selector_conte
         command.group[i] = set_union(command.group[i],
                                      set_minus(selectors_resolve(context, selectors[i]), assigned));
         assigned = set_union(assigned, command.group[i]);
-        /* The groups before it have taken all its nodes. */
+        /* Earlier groups contain all of this group's nodes. */
         if (set_is_empty(command.group[i]))
             return 0;
     }
 
-    /* A store, learners and other kinds that no group names stay with the many, who need them. */
+    /* Unassigned store nodes, learners and non-members stay with the majority, which needs them. */
     for (uint8_t i = 0; i < command.group_count; i++) {
         if (!has_selector(selectors[i], SELECTOR_OTHERS) &&
             !has_selector(selectors[i], SELECTOR_MAJORITY))
@@ -552,7 +548,7 @@ bool statement_check(const struct statement *self, uint8_t nodes, struct stateme
         return statement_fail(error, column[leftmost], NO_SUCH_NODE, node_name(leftmost),
                               node_name(nodes - 1));
 
-    /* Whether a word means nobody does not depend on who leads, so assume that A does. */
+    /* Whether a selector is empty does not depend on who leads, so assume that A does. */
     struct elect_config ring = { .nodes = nodes };
     for (uint8_t node = 0; node < nodes; node++)
         ring.next[node] = (node + 1) % nodes;
@@ -571,7 +567,7 @@ bool statement_check(const struct statement *self, uint8_t nodes, struct stateme
             named = set_union(self->command.nodes, self->command.group[i]);
 
         /* A list can be empty only if it has no name, `leader`, `follower`, store or kind.  Of the
-         * other words, only `minority` can mean nobody: in a ring of two. */
+         * other selectors, only `minority` can be empty: in a ring of two. */
         const bool has_only_group_selectors =
             selectors->selectors[i] != 0 &&
             !has_selector(selectors->selectors[i], SELECTOR_LEADER) &&
@@ -591,14 +587,14 @@ bool statement_check(const struct statement *self, uint8_t nodes, struct stateme
     return true;
 }
 
-/* Does the command or the condition have one of these words, which are bits of enum selector? */
+/* Returns true if the command or the condition uses one of `selectors` (bits of enum selector). */
 static bool uses_selectors(const struct statement *self, unsigned selectors) {
     return selectors_in_use(&self->selectors, selectors) ||
            selectors_in_use(&self->condition.selectors, selectors);
 }
 
-/* Returns why the subject lacks the statement's command or one of its words, or NULL.  Whether any
- * node has the role `store` shows only during the run. */
+/* Returns why the subject does not support the statement's selectors or successor, or NULL.
+ * Whether any node has the role `store` is known only at run time. */
 static const char *unsupported_reason(const struct statement *self, const struct subject *subject) {
     const struct command *command = &self->command;
     const char *message = NULL;

@@ -1,5 +1,5 @@
-/* Lists the conditions of all subjects, and finds the words with which one subject refuses what
- * only others have. */
+/* Enumerates the conditions of all subjects, and rejects statements that a subject does not
+ * support. */
 #include "core/scenario/subject_scenario.h"
 
 #include "core/scenario/condition.h"
@@ -44,7 +44,7 @@ const char *subject_missing_feature_reason(const struct subject *subject, enum f
     return "the nodes of this run do not support this";
 }
 
-/* Fails with the refusal of a row, or else with that of the subject that brings it. */
+/* Fails with the row's message, or else with the default message of the subject that defines it. */
 static bool reject(const char *row_message, const struct subject *owner,
                    struct statement_error *error) {
     const char *message =

@@ -1,4 +1,4 @@
-/* Faults are told by their statements, so a new form or scenario needs no word of its own. */
+/* Classifies faults by their statement text, so new templates and scenarios need no annotation. */
 #include "core/scenario/waiver.h"
 
 #include <string.h>

@@ -1,10 +1,7 @@
-/* The simulator: a ring of nodes in virtual time, which jumps from one thing that is due to the
- * next.  The ring (network/network.h) runs the nodes and reports events to a sink; this file is its
- * clock and its transport.
+/* The simulator: the virtual clock and the transport for a struct network.
  *
- * A frame is a message with its receiver and the time at which it is due; a flight holds a frame on
- * its way.  The flights of one link are chained in order, and each node has a list, by due time, of
- * the first flights of the links to it.
+ * The queued frames of each link are chained in order.  Each receiver has a list, sorted by due
+ * time, of the first entry of each inbound link.
  */
 #include "core/sim/sim.h"
 
@@ -24,9 +21,9 @@
 #include "core/trace/cuts.h"
 #include "core/trace/event.h"
 
-/* ---- frames on their way ------------------------------------------------------------ */
+/* ---- frame queues ---- */
 
-/* Makes b follow a in the list of the node `to`.  NULL stands for either end of the list. */
+/* Makes b follow a in the list of node `to`.  NULL stands for either end of the list. */
 static void link_entries(struct sim *self, uint8_t to, struct sim_entry *a, struct sim_entry *b) {
     *(a != NULL ? &a->next : &self->head[to]) = b;
     *(b != NULL ? &b->previous : &self->tail[to]) = a;
@@ -34,13 +31,13 @@ static void link_entries(struct sim *self, uint8_t to, struct sim_entry *a, stru
         self->receivers = (b != NULL ? set_with : set_without)(self->receivers, to);
 }
 
-/* The order of delivery: by due time, then by the order of sending. */
+/* Delivery order: by due time, then by send order. */
 static bool is_before(const struct sim_entry *a, const struct sim_entry *b) {
     return a->due_us < b->due_us || (a->due_us == b->due_us && a->seq < b->seq);
 }
 
-/* Puts the first flight of a link into its node's list.  Reordering can make that hundreds long,
- * and a new frame belongs near the end, so the search starts there. */
+/* Inserts the first entry of a link into the receiver's list.  Reordering can make the list long,
+ * so search from the tail, where new frames usually belong. */
 static void insert_entry(struct sim *self, struct sim_entry *entry) {
     const uint8_t to = entry->frame.to;
     const bool is_held = cuts_is_held(&self->network.cuts, entry->frame.message.from, to);
@@ -80,14 +77,14 @@ bool sim_enqueue(struct network *network, const struct frame *frame) {
     else if (self->frame_count == SIM_FRAMES_MAX)
         return false;
     else
-        entry = &self->entries[self->frame_count]; /* all before it are on their way */
+        entry = &self->entries[self->frame_count]; /* all earlier entries are in use */
     self->frame_count++;
 
     /* insert_entry() sets the other members. */
     entry->frame = *frame;
     entry->seq = self->sent++;
     entry->link_previous = entry->link_next = NULL;
-    if (!frame->reordered) { /* frames from before a cut hold up no later ones */
+    if (!frame->reordered) { /* frames from before a cut do not block later ones */
         if (*last != NULL && (*last)->frame.generation == frame->generation)
             entry->link_previous = *last;
         *last = entry;
@@ -100,8 +97,8 @@ bool sim_enqueue(struct network *network, const struct frame *frame) {
     return true;
 }
 
-/* Removes a flight from its link, frees it and returns its frame.  If it was in its receiver's
- * list, the next flight of the link enters that list. */
+/* Frees an entry and returns its frame.  If it was in the receiver's list, the next entry of its
+ * link replaces it there. */
 static struct frame remove_frame(struct sim *self, struct sim_entry *entry) {
     struct sim_entry **last = &self->link_tail[entry->frame.message.from][entry->frame.to];
     if (*last == entry)
@@ -131,7 +128,7 @@ void sim_clear_frames(struct sim *self) {
 }
 
 void sim_init(struct sim *self, const struct elect_config *config, uint64_t seed) {
-    /* The large array of flights is not cleared: each is written before it is used. */
+    /* The large entry array is not cleared: each entry is written before use. */
     memset(self, 0, offsetof(struct sim, entries));
     network_init(&self->network, config);
     rng_init(&self->rng, seed);
@@ -139,11 +136,10 @@ void sim_init(struct sim *self, const struct elect_config *config, uint64_t seed
     self->network.rng = &self->rng;
 }
 
-/* ---- what is due -------------------------------------------------------------------- */
+/* ---- scheduling ---- */
 
 void sim_schedule(struct sim *self, uint8_t node) {
     self->timer_us[node] = network_next_timer_us(&self->network, node);
-    /* Kinds of node that make no leader writes never have one due. */
     self->leader_write_us[node] = self->network.kind->has_leader_write
                                       ? network_next_leader_write_us(&self->network, node)
                                       : TIME_NEVER;
@@ -151,8 +147,8 @@ void sim_schedule(struct sim *self, uint8_t node) {
     self->writers = (will_write ? set_with : set_without)(self->writers, node);
 }
 
-/* One thing that is due.  DUE_WRITE: a leader's write reaches the shared resource.  DUE_TIMER: a
- * node's timer fires.  DUE_LEADER_WRITE: a leader is to begin a write. */
+/* A scheduled action.  DUE_WRITE: a write reaches the shared resource.  DUE_LEADER_WRITE: a leader
+ * starts a write. */
 struct due {
     enum { DUE_MEMBERSHIP, DUE_WRITE, DUE_FRAME, DUE_TIMER, DUE_LEADER_WRITE } kind;
     int64_t at_us;           /* TIME_NEVER: nothing is scheduled */
@@ -160,8 +156,7 @@ struct due {
     struct sim_entry *entry; /* DUE_FRAME */
 };
 
-/* Returns the earliest frame that its receiver can take; of several, the one that was sent first.
- */
+/* Returns the earliest frame whose receiver can accept it. */
 static struct due next_frame(const struct sim *self) {
     struct due due = { .kind = DUE_FRAME, .at_us = TIME_NEVER };
     for (struct node_set remaining = self->receivers; !set_is_empty(remaining);) {
@@ -179,7 +174,7 @@ static struct due next_frame(const struct sim *self) {
     return due;
 }
 
-/* Returns the next thing that is due.  Ties are broken in the order that sim.h describes. */
+/* Returns the next action.  Ties are broken as described in sim.h. */
 static struct due next_due(const struct sim *self) {
     const struct network *network = &self->network;
     struct due due = { .kind = DUE_MEMBERSHIP,
@@ -211,15 +206,14 @@ int64_t sim_next_us(const struct sim *self) {
 
 /* ---- steps -------------------------------------------------------------------------- */
 
-/* Follows each input to a node: collects its answer, if it is a kind of node that answers
- * separately (a program), and caches its new deadlines. */
+/* Called after each input to a node: collects its response, if it responds asynchronously, and
+ * caches its new deadlines. */
 static void collect_response(struct sim *self, uint8_t node) {
     if (self->network.kind->await_response != NULL)
         self->network.kind->await_response(&self->network, node);
     sim_schedule(self, node);
 }
 
-/* Takes a frame off its link and hands it to its receiver, unless the ring drops it. */
 static void receive(struct sim *self, struct sim_entry *entry) {
     const struct frame frame = remove_frame(self, entry);
     if (network_receive(&self->network, &frame))
@@ -238,13 +232,13 @@ bool sim_step(struct sim *self, int64_t until_us, struct event_sink *sink) {
     network->sink = sink;
 
     if (due.at_us == TIME_NEVER || due.at_us > until_us) {
-        /* A caller that sets no limit must know that something is due. */
+        /* Without a time limit, an action must be scheduled. */
         REQUIRE(until_us != TIME_NEVER);
         network->now_us = until_us;
         return false;
     }
 
-    /* Time never runs back, although what waited for a paused node was due in the past. */
+    /* Time never goes backwards, although actions of a paused node may be overdue. */
     network->now_us = time_max(network->now_us, due.at_us);
 
     switch (due.kind) {
@@ -275,7 +269,7 @@ void sim_notify_idle(struct sim *self, struct event_sink *sink) {
         self->network.kind->idle(&self->network);
 }
 
-/* ---- lives and commands ------------------------------------------------------------- */
+/* ---- lifecycle and commands ---- */
 
 void sim_start(struct sim *self, struct event_sink *sink) {
     self->network.sink = sink;
@@ -285,7 +279,7 @@ void sim_start(struct sim *self, struct event_sink *sink) {
         collect_response(self, node);
 }
 
-/* Starts a dead node again.  A program may fail to start; then it has no answer. */
+/* A program may fail to start, and then has no response. */
 static void revive(struct sim *self, uint8_t node) {
     if (self->network.node[node].alive)
         return;
@@ -306,9 +300,8 @@ void sim_kill(struct sim *self, uint8_t node) {
     network_kill(&self->network, node);
 }
 
-/* Carries out the kills and revivals of a command, which the ring leaves to its driver, and
- * caches the deadlines of the nodes that it names.  A program that is to die in the middle of an
- * answer does so by itself. */
+/* Performs the kills and revivals that the network leaves to its driver, and reschedules the
+ * affected nodes.  The node kind handles `kill mid-answer` itself. */
 static void kill_or_revive(struct sim *self, const struct command *command) {
     const bool mid_response = command->kind == COMMAND_KILL && command->mid_response &&
                               self->network.kind->await_response != NULL;
@@ -330,9 +323,8 @@ void sim_command(struct sim *self, const struct command *command, struct event_s
     kill_or_revive(self, command);
 }
 
-/* ---- driven by the model checker ---------------------------------------------------- */
+/* ---- for the model checker ---- */
 
-/* The frame on its way that has this id, or NULL. */
 static struct sim_entry *find_entry(const struct sim *self, uint64_t id) {
     for (uint8_t to = 0; to < self->network.config.nodes; to++) {
         for (struct sim_entry *first = self->head[to]; first != NULL; first = first->next) {

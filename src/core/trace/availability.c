@@ -1,4 +1,4 @@
-/* Sums up outages and split brains, each time that the leaders change. */
+/* Accumulates downtime and split brain time at each change of leaders. */
 #include "core/trace/availability.h"
 
 #include "core/base/node.h"
@@ -23,8 +23,8 @@ void availability_count_leaders(struct availability *self, int64_t separated_us,
     }
 }
 
-/* Accounts for the time up to until_us by the leaders that could commit: it adds to split_brain_us
- * if several could, and to the downtime if none could. */
+/* Accounts for the time up to until_us: as split brain if several leaders serve, and as downtime if
+ * none does. */
 static void count_serving(struct availability *self, int64_t until_us) {
     const int64_t length_us = until_us - self->counted_until_us;
     self->counted_until_us = until_us;
@@ -35,7 +35,7 @@ static void count_serving(struct availability *self, int64_t until_us) {
         self->split_brain_us += length_us;
     }
 
-    /* The first election is no downtime. */
+    /* The first election is not downtime. */
     if (!set_is_empty(self->serving) || self->failovers.leader == NODE_NONE)
         return;
 
@@ -45,12 +45,12 @@ static void count_serving(struct availability *self, int64_t until_us) {
         self->longest_outage = self->last_outage;
 }
 
-/* Follows the downtime and the failovers, once out->able has been found for t_us.  `leaders` can
- * act, and was_serving could commit until now. */
+/* Updates the outage and the failovers after out->serving has been recomputed.  `leaders` are the
+ * acting leaders. */
 static void update_downtime(const struct state *self, int64_t t_us, enum outage_cause cause,
                             uint8_t node, struct node_set leaders, struct node_set was_serving,
                             struct availability *out) {
-    /* A lease that is renewed changes nothing, and that is nearly every call. */
+    /* Fast path: a lease renewal changes nothing. */
     if (cause == OUTAGE_LEASE && set_equal(leaders, out->leaders) &&
         set_equal(was_serving, out->serving))
         return;
@@ -66,12 +66,13 @@ static void update_downtime(const struct state *self, int64_t t_us, enum outage_
     if (out->failovers.leader == NODE_NONE && set_is_empty(out->serving) && !set_is_empty(leaders))
         out->last_outage = (struct outage){ t_us, 0, OUTAGE_MINORITY, set_first(leaders), NULL };
 
-    /* If it is gone at the same instant, as with `kill all`, that is the better explanation. */
+    /* If the leader is lost at the same instant, as with `kill all`, that is the better
+     * explanation. */
     struct outage *down = &out->last_outage;
     if (down->cause == OUTAGE_MAJORITY && down->from_us == t_us && !set_has(leaders, down->node))
         down->cause = cause;
 
-    /* A leader that resumes after a pause can act again, too, but has no new lease. */
+    /* A leader that resumes after a pause acts again, but was not elected. */
     const bool is_elected = cause == OUTAGE_LEASE && node < self->elect.nodes &&
                             set_has(set_minus(leaders, out->leaders), node) &&
                             self->node[node].lease_granted_us == t_us;
@@ -79,8 +80,8 @@ static void update_downtime(const struct state *self, int64_t t_us, enum outage_
                      is_elected ? node : NODE_NONE);
 }
 
-/* Keeps the nodes of one split brain, however short: the latest until S2 (single leader) is
- * violated, and from then on that one, with any nodes that join it. */
+/* Records the nodes of one split brain, however short: the latest until single leader is violated,
+ * and then that one, plus any nodes that join it. */
 static void record_split_brain(const struct state *self, struct availability *out) {
     if (state_leaders_conflict(self, out->serving) &&
         (self->violation_counts[PROPERTY_SINGLE_LEADER] == 0 ||
@@ -124,8 +125,7 @@ void availability_update(const struct state *self, int64_t t_us, enum outage_cau
 
 void availability_expire(const struct state *self, int64_t now_us, struct availability *out) {
     while (now_us >= out->until_us) {
-        /* The search ends: availability_update() took until_us from the lease of one of
-         * out->leaders, and runs again after each event that changes a lease. */
+        /* This terminates: until_us is the lease expiry of one of out->leaders. */
         uint8_t node = 0;
         while (!set_has(out->leaders, node) || self->node[node].lease_until_us != out->until_us)
             node++;
@@ -147,7 +147,7 @@ struct availability state_availability(const struct state *self, int64_t now_us)
 }
 
 int64_t state_first_leader_due_us(const struct state *self, int64_t limit_us) {
-    /* The first election gets the limit, and the time of twenty elections on top of it. */
+    /* The first election may take the limit plus the time of twenty elections. */
     enum { ELECTIONS = 20 };
     if (self->availability.failovers.leader != NODE_NONE)
         return TIME_NEVER;

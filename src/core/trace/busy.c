@@ -1,5 +1,4 @@
-/* Keeps the BUSY events of a run as spans of time, and tells how much waiting fell into an
- * interval.  Within a span the waiting is taken to be spread evenly. */
+/* Stores EVENT_BUSY as time spans, assuming that waiting is spread evenly within each span. */
 #include "core/trace/busy.h"
 
 #include <string.h>
@@ -9,10 +8,10 @@
 
 #define SIGNIFICANT_WAIT_US                                                                        \
     (10 * US_PER_MS)                /* any machine delays a thread by a time slice or two */
-enum { SIGNIFICANT_FRACTION = 20 }; /* a twentieth */
+enum { SIGNIFICANT_FRACTION = 20 }; /* 1/20 of the measured time */
 
-/* Returns how bad it would be to merge a span with the next.  Short spans that lie far back are
- * merged first, since deadlines ask about the recent past. */
+/* Returns the cost of merging a span with the next.  Short, old spans are merged first, because
+ * deadlines concern the recent past. */
 static double cost_of_merging(const struct busy_span *first, int64_t now_us) {
     const struct busy_span *second = first + 1;
     const int64_t gap_us = second->from_us - first->until_us;
@@ -20,7 +19,7 @@ static double cost_of_merging(const struct busy_span *first, int64_t now_us) {
     return blur_us / (double)(now_us - second->until_us + 10 * US_PER_S);
 }
 
-/* Makes room for one more span. */
+/* Frees one slot. */
 static void merge_two(struct busy *self, int64_t now_us) {
     struct busy_span *best = self->span, *const last = &self->span[self->span_count - 1];
     for (struct busy_span *span = self->span; span < last; span++) {
@@ -38,7 +37,7 @@ void busy_event(struct busy *self, const struct event *event) {
     if (self->span_count == BUSY_SPANS_MAX)
         merge_two(self, event->t_us);
 
-    /* A foreign trace may have spans that overlap, or that end before they begin. */
+    /* An untrusted trace may have overlapping or inverted spans. */
     const int64_t last_us = self->span_count > 0 ? self->span[self->span_count - 1].until_us : 0;
     const int64_t from_us = time_min(time_max(event->span_from_us, last_us), event->t_us);
     self->span[self->span_count++] = (struct busy_span){ from_us, event->t_us, event->cpu_wait_us };

@@ -1,10 +1,4 @@
-/* Reads and prints commands, the statements of a scenario that do something, such as "kill A" or
- * "delay 20ms A > B".
- *
- * A WHO is a list of nodes: names, or words such as `leader` and `others`.  Those words, and a
- * delay that is counted in timers, can be resolved only when the command runs.  Until then they are
- * kept in `unresolved`.  Where `unresolved` is NULL they are not allowed.
- */
+/* Parses and prints commands such as "kill A" or "delay 20ms A > B". */
 #include "core/trace/command.h"
 
 #include <string.h>
@@ -31,7 +25,7 @@ const struct note_info note_info[] = {
     [NOTE_TIME] = { "time", "note " },           [NOTE_UNDECIDED] = { "undecided", "note " },
 };
 
-/* What may follow the names. */
+/* Optional keywords after the node list. */
 static const char *const deferral_keywords[COMMAND_COUNT] = {
     [COMMAND_KILL] = "mid-answer",
     [COMMAND_PAUSE] = "before-write",
@@ -135,7 +129,6 @@ void command_print_unresolved(const struct command *command, const struct unreso
                               struct text *out) {
     const enum command_shape shape = command_info_of(command)->shape;
     const bool links = command_affects_links(command);
-    /* A duration is either plain microseconds or a multiple of a timer, such as the lease. */
     const bool is_symbolic = unresolved->delay.unit != DURATION_US;
     const bool slow = shape == SHAPE_DISK && (command->delay_us > 0 || is_symbolic);
 
@@ -154,7 +147,6 @@ void command_print_unresolved(const struct command *command, const struct unreso
         node_list_print(command->group[i], unresolved->selectors[i], out);
     }
 
-    /* A midway kill or pause takes effect only in the node's next answer or write. */
     if (command_is_deferred(command))
         text_addf(out, " %s", deferral_keywords[command->kind]);
     if (command->kind == COMMAND_UNPLUG && command->is_ifdown)
@@ -186,8 +178,8 @@ void command_print_unresolved(const struct command *command, const struct unreso
         text_add(out, shape == SHAPE_MESSAGE ? command->body : command->note);
     }
 
-    /* The link comes last, unless the command applies to all links.  Each end is either a node,
-     * or NODE_NONE with a word in open->who[0] (from) or open->who[1] (to). */
+    /* The link comes last, unless the command applies to all links.  Each end is a node, or
+     * NODE_NONE with a selector at index 0 (from) or 1 (to). */
     if (!links || (command->from == NODE_NONE && unresolved->selectors[0] == 0))
         return;
 
@@ -209,7 +201,8 @@ bool selectors_in_use(const struct unresolved *unresolved, unsigned selectors) {
     return false;
 }
 
-/* Is the current word the last argument of its statement?  A condition's span is no argument. */
+/* Returns true if the current word is the statement's last argument, ignoring `within` and
+ * `for`. */
 static bool is_last_argument(const struct reader *in) {
     struct reader ahead = *in;
     const char *skipped;
@@ -221,11 +214,10 @@ static bool is_last_argument(const struct reader *in) {
 uint16_t selector_read(struct reader *in, unsigned used, bool needs_more) {
     const char *leader = selector_names[SELECTOR_LEADER];
     for (int selector = 0; selector < SELECTOR_COUNT; selector++) {
-        /* `store` may turn out to be the beginning of `store leader`, and is offered for both. */
+        /* `store` may be the start of `store leader`, so it is offered for both. */
         const bool is_offered =
             selector == SELECTOR_STORE_LEADER && (used >> SELECTOR_STORE & 1) == 0;
-        /* Few clusters have other kinds, and few scenarios need `old-leader`, so these words are
-         * offered only for a similar one. */
+        /* Rarely used selectors are offered only if the current word is similar. */
         const bool is_similar =
             reader_starts_with_any(in, (const char[]){ selector_names[selector][0], '\0' }) &&
             !reader_word_equals(in, selector_names[SELECTOR_OTHERS]) &&
@@ -247,8 +239,8 @@ uint16_t selector_read(struct reader *in, unsigned used, bool needs_more) {
     return 0;
 }
 
-/* Reads a word such as `leader` into the i-th WHO of the statement.  Returns false if none is
- * next, if the statement has used it already, or if `unresolved` is NULL. */
+/* Reads a selector into the i-th node list.  Returns false if there is none, the statement has
+ * already used it, or `unresolved` is NULL. */
 static bool read_selector(struct reader *in, int i, bool needs_more,
                           struct unresolved *unresolved) {
     unsigned used = 0;
@@ -277,8 +269,8 @@ bool node_list_read(struct reader *in, int i, struct unresolved *unresolved,
 }
 
 /* Reads the link at the end of a command: "A > B" for a link fault, "A B" for a pair, and either
- * for `cut` and `heal`.  Only `cut` and a pair require one; without it, the others apply to all
- * links.  Returns false if the syntax is wrong. */
+ * for `cut` and `heal`.  Only `cut` and pairs require a link; the others default to all links.
+ * Returns false on a syntax error. */
 static bool read_link(struct reader *in, struct command *out, struct unresolved *unresolved) {
     const enum command_shape shape = command_info_of(out)->shape;
     if (!reader_node(in, &out->from) && !read_selector(in, 0, true, unresolved))
@@ -290,8 +282,7 @@ static bool read_link(struct reader *in, struct command *out, struct unresolved 
     return reader_node(in, &out->to) || read_selector(in, 1, false, unresolved);
 }
 
-/* Reads a duration.  A plain time goes into the command; one that is counted in timers goes into
- * `unresolved`.  Returns false if there is none. */
+/* Reads a plain duration into the command, or a multiple of a timer into `unresolved`. */
 static bool read_delay(struct reader *in, struct command *out, struct unresolved *unresolved) {
     struct duration delay;
     if (unresolved == NULL)
@@ -306,7 +297,6 @@ static bool read_delay(struct reader *in, struct command *out, struct unresolved
     return true;
 }
 
-/* Reads the one node that is the target of a command. */
 static bool read_target(struct reader *in, struct command *out, struct unresolved *unresolved) {
     const unsigned many =
         (SELECTORS_GROUP & ~(1u << SELECTOR_NEXT)) | SELECTORS_STORE | 1u << SELECTOR_ALL;
@@ -361,8 +351,7 @@ static bool read_drift(struct reader *in, int32_t *out_ppm) {
     return true;
 }
 
-/* Reads what follows the word of a command of the kind out->kind.  Returns false if it does not
- * fit the command's shape. */
+/* Reads the arguments for out->kind.  Returns false on a syntax error. */
 static bool read_arguments(struct reader *in, struct command *out, struct unresolved *unresolved) {
     const char *deferral = deferral_keywords[out->kind];
     switch (command_info_of(out)->shape) {
@@ -396,8 +385,7 @@ static bool read_arguments(struct reader *in, struct command *out, struct unreso
             out->before_write = reader_word(in, deferral);
         return true;
     case SHAPE_GROUPS:
-        /* Groups are separated by "|".  out->group has NODES_MAX places, and command_read() has
-         * set group_count to 0. */
+        /* command_read() has set group_count to 0. */
         do {
             if (!node_list_read(in, out->group_count, unresolved, &out->group[out->group_count]))
                 return false;

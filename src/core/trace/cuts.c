@@ -1,4 +1,4 @@
-/* Which links between nodes are cut. */
+/* Applies commands to the set of cut links, and computes connectivity. */
 #include "core/trace/cuts.h"
 
 #include <string.h>
@@ -7,8 +7,8 @@
 #include "core/base/require.h"
 #include "core/trace/command.h"
 
-/* Returns the nodes that a partition separates from this one.  The first group that has either end
- * of a link must have both. */
+/* Returns the nodes that a partition separates from `node`.  A link survives only if the first
+ * group that contains either end contains both. */
 static struct node_set partitioned_from(const struct command *command, uint8_t node) {
     struct node_set earlier = SET_EMPTY;
     for (uint8_t i = 0; i < command->group_count; i++) {
@@ -20,8 +20,7 @@ static struct node_set partitioned_from(const struct command *command, uint8_t n
     return earlier;
 }
 
-/* Returns the nodes to which the links of `from` are severed after the command, given those of now.
- * `heal` without names heals all links, and `partition` replaces all earlier cuts. */
+/* Returns the new severed[from], given its value `now`.  `partition` replaces all earlier cuts. */
 static struct node_set severed_after(const struct command *command, uint8_t from,
                                      struct node_set now) {
     struct node_set named = SET_EMPTY;
@@ -71,7 +70,7 @@ bool cuts_apply(struct cuts *self, const struct command *command) {
         const struct node_set held =
             set_intersect(severed, command->kind == COMMAND_HOLD ? carried : self->held[from]);
 
-        /* These links lose the messages that are on them. */
+        /* These links lose their messages in flight. */
         struct node_set lost = set_intersect(carried, set_minus(blocked, held));
         while (!set_is_empty(lost))
             self->generation[from][set_pop(&lost)]++;
@@ -108,7 +107,6 @@ struct node_set cuts_mutual(const struct cuts *self, uint8_t node) {
 
 struct node_set cuts_group(const struct cuts *self, struct node_set among, uint8_t node) {
     struct node_set group = set_of(node), done = SET_EMPTY;
-    /* The search ends early once the group has all of `among`. */
     for (uint8_t next = node; next != NODE_NONE; next = set_first(set_minus(group, done))) {
         if (set_is_empty(set_minus(among, group)))
             break;

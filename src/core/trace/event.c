@@ -1,4 +1,4 @@
-/* The table of events. */
+/* The event table and event helpers. */
 #include "core/trace/event.h"
 
 #include <string.h>
@@ -31,7 +31,7 @@ void event_add_statement(const char *statement, const struct timers *timers, str
                                  reader_symbolic_duration(&word, &duration) &&
                                  duration.unit != DURATION_US;
         const int64_t us = is_multiple ? timers_duration_us(timers, duration) : 0;
-        /* A timer that the run does not have is 0, and is left as it was written. */
+        /* A timer that the run does not have is 0; leave it as written. */
         if (us > 0)
             text_add(out, short_time(us).data);
         else

@@ -1,4 +1,4 @@
-/* Finds the failovers of a run, and when each began. */
+/* Detects failovers and determines when each began. */
 #include "core/trace/failovers.h"
 
 #include "core/base/node.h"
@@ -9,8 +9,7 @@
 #include "core/trace/subject.h"
 #include "core/trace/subject_trace.h"
 
-/* Makes `leader` the one whose loss is watched.  The links that it lacks already are no fault that
- * struck it. */
+/* Starts tracking `leader`.  Links that are already cut do not count as faults on it. */
 static void track_new_leader(struct failovers *self, uint8_t leader) {
     self->leader = leader;
     self->lost_us = TIME_PAST;
@@ -28,12 +27,11 @@ void failovers_init(struct failovers *self, bool has_many_leaders) {
     track_new_leader(self, NODE_NONE);
 }
 
-/* Returns the nodes with which `node` has no link that works both ways. */
 static struct node_set cut_from(const struct state *state, uint8_t node) {
     return set_minus(set_all(state->elect.nodes), cuts_mutual(&state->cuts, node));
 }
 
-/* Has one of the leader's links been cut since it was elected, and not been healed? */
+/* Returns true if a link of the leader was cut after its election and is still cut. */
 static bool has_new_cut(const struct failovers *self) {
     for (uint8_t i = 0; i < NODES_MAX && !set_is_empty(self->cut); i++) {
         if (self->cut_us[i] != TIME_PAST)
@@ -42,8 +40,8 @@ static bool has_new_cut(const struct failovers *self) {
     return false;
 }
 
-/* Do the links let `node` reach a majority?  The built-in election passes messages on round the
- * ring, so that a path to a node is enough; others need a direct link. */
+/* The built-in election forwards messages around the ring, so a path is enough; other subjects need
+ * direct links. */
 static bool reaches_majority(const struct state *state, uint8_t node) {
     const struct node_set reached =
         state->subject->has_known_rules
@@ -52,8 +50,8 @@ static bool reaches_majority(const struct state *state, uint8_t node) {
     return state_is_majority(state, reached);
 }
 
-/* Does a fault keep the leader from its work now?  Being stopped by a peer is none, but the answer
- * to one. */
+/* Returns true if a fault currently prevents the leader from working.  Being stopped by a peer is a
+ * reaction to a fault, not a fault. */
 static bool leader_has_fault(const struct failovers *self, const struct state *state) {
     const struct state_node *node = &state->node[self->leader];
     if ((!node->live && node->stop_cause != STOP_BY_PEER) || node->paused || node->is_restarting ||
@@ -66,8 +64,8 @@ static bool leader_has_fault(const struct failovers *self, const struct state *s
     return has_new_cut(self) && !reaches_majority(state, self->leader);
 }
 
-/* Is the last fault that struck the leader to blame for what happens at t_us?  It is while it
- * lasts, and for the time of one election after its end, since it may have set one off. */
+/* A fault counts as the cause while it lasts and for one election afterwards, because it may have
+ * triggered that election. */
 static bool is_caused_by_fault(const struct failovers *self, const struct state *state,
                                int64_t t_us) {
     if (self->fault_start_us == TIME_PAST)
@@ -75,8 +73,7 @@ static bool is_caused_by_fault(const struct failovers *self, const struct state 
     return t_us <= time_plus(self->fault_end_us, state->elect.timers.vote_timeout_us);
 }
 
-/* Notes that a fault strikes the leader at t_us.  If it has lost its leadership already, the
- * failover has begun before. */
+/* Records a fault on the leader, unless one is ongoing or leadership is already lost. */
 static void record_fault(struct failovers *self, int64_t t_us) {
     if (self->fault_end_us == TIME_NEVER || self->lost_us != TIME_PAST)
         return;
@@ -94,8 +91,8 @@ static enum fault_effect effect_on_leader(const struct state *state, const struc
     return leaves && set_has(command->nodes, leader) ? FAULT_EFFECT_HIT : FAULT_EFFECT_NONE;
 }
 
-/* The traffic that an obstruction stops may not matter, so a failover counts from a later fault
- * that surely does. */
+/* An obstruction may be harmless, so measure from a later fault that definitely affects the
+ * leader. */
 static void prefer_definite_fault(struct failovers *self, const struct state *state,
                                   const struct command *command) {
     const bool stops = command_kills(command->kind) || command->kind == COMMAND_PAUSE ||
@@ -150,16 +147,16 @@ void failovers_on_wipe(struct failovers *self, const struct state *state, uint8_
         record_fault(self, t_us);
 }
 
-/* Is `one` rather the failover time of a run than `other`? */
+/* Returns true if `one` should be reported as the run's failover time rather than `other`. */
 static bool outranks(const struct failover *one, const struct failover *other) {
     if (one->is_by_fault != other->is_by_fault)
         return one->is_by_fault;
     return one->length_us > other->length_us;
 }
 
-/* Is the last of all faults one that had cut a link of the leader by lost_us?  After a later fault
- * nobody knows which is to blame.  A cut that partitions the other node from the majority has
- * struck that node, and the built-in election gets round any. */
+/* Returns true if the most recent fault cut a link of the leader by lost_us.  Ignores a cut that
+ * separates the other node from the majority, and the built-in election, which routes around
+ * cuts. */
 static bool is_caused_by_last_cut(const struct failovers *self, const struct state *state,
                                   int64_t lost_us) {
     if (state->subject->has_known_rules || self->last_command_us > lost_us)
@@ -174,11 +171,11 @@ static bool is_caused_by_last_cut(const struct failovers *self, const struct sta
     return false;
 }
 
-/* Records that `successor` has taken over at t_us, unless it only leads beside a leader that
- * nothing has struck. */
+/* Records that `successor` took over at t_us, unless it merely coexists with an unaffected
+ * leader. */
 static void count_failover(struct failovers *self, const struct state *state, int64_t t_us,
                            uint8_t successor) {
-    /* An old leader that has not noticed yet loses its leadership at this instant. */
+    /* An old leader that has not yet noticed loses its leadership now. */
     const int64_t lost_us = self->lost_us != TIME_PAST ? self->lost_us : t_us;
     int64_t from_us = lost_us;
     bool is_by_fault = true;
@@ -199,7 +196,7 @@ static void count_failover(struct failovers *self, const struct state *state, in
         self->longest = self->last;
 }
 
-/* Notes whether a fault strikes the leader at t_us, and whether it can still act. */
+/* Updates whether the leader has a fault and can still act. */
 static void update_leader(struct failovers *self, const struct state *state, int64_t t_us,
                           struct node_set leaders) {
     const bool leads = set_has(leaders, self->leader);
@@ -216,13 +213,13 @@ static void update_leader(struct failovers *self, const struct state *state, int
         self->lost_us = t_us;
 }
 
-/* Does the election of `elected` change nothing about whose loss is watched, and since when? */
+/* Returns true if the election of `elected` leaves the tracked leader and its times unchanged. */
 static bool keeps_tracked_leader(const struct failovers *self, const struct state *state,
                                  uint8_t elected) {
     if (self->leader == NODE_NONE || self->lost_us != TIME_PAST)
         return false;
 
-    /* A new lease does not undo a fault that still strikes the leader. */
+    /* A new lease does not cancel an ongoing fault. */
     const bool fault_lasts = self->fault_end_us == TIME_NEVER;
     if (elected == self->leader)
         return fault_lasts;
@@ -230,7 +227,7 @@ static bool keeps_tracked_leader(const struct failovers *self, const struct stat
            !reaches_majority(state, elected);
 }
 
-/* Where many lead, none takes the place of another.  All that can be lost is the last of them. */
+/* With multiple primaries there are no failovers; only the loss of the last primary counts. */
 static void track_primaries(struct failovers *self, int64_t t_us, struct node_set primaries) {
     if (set_is_empty(primaries)) {
         if (self->leader != NODE_NONE && self->lost_us == TIME_PAST)
@@ -256,7 +253,7 @@ void failovers_update(struct failovers *self, const struct state *state, int64_t
     if (self->leader != NODE_NONE)
         update_leader(self, state, t_us, leaders);
 
-    /* Without an election, a node that has been leading beside the leader may be left over. */
+    /* Without an election, a second leader may be left as the successor. */
     uint8_t successor = elected;
     const bool is_vacant = self->leader == NODE_NONE || self->lost_us != TIME_PAST;
     if (successor == NODE_NONE && is_vacant && !set_is_empty(serving))
@@ -264,7 +261,7 @@ void failovers_update(struct failovers *self, const struct state *state, int64_t
     if (successor == NODE_NONE || keeps_tracked_leader(self, state, successor))
         return;
 
-    /* The end of a split brain, in which one of two leaders remains, is no failover. */
+    /* The end of a split brain, in which one of two leaders remains, is not a failover. */
     const bool remains = elected == NODE_NONE && self->lost_us == t_us;
     if (self->leader != NODE_NONE && successor != self->leader && !remains)
         count_failover(self, state, t_us, successor);
@@ -274,7 +271,7 @@ void failovers_update(struct failovers *self, const struct state *state, int64_t
     track_new_leader(self, successor);
     self->cut = cut_from(state, successor);
 
-    /* A leader that is left over in a minority needs a successor from now on. */
+    /* A remaining leader in a minority needs a successor from now on. */
     for (uint8_t i = 0; i < state->elect.nodes && elected == NODE_NONE; i++) {
         if (set_has(self->cut, i))
             self->cut_us[i] = t_us;

@@ -1,4 +1,4 @@
-/* Names and words for what the header of a trace holds.  The header tells how a run was set up. */
+/* Names and default timeouts derived from a trace header. */
 #include "core/trace/header.h"
 
 #include <string.h>

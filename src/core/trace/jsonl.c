@@ -1,8 +1,5 @@
-/* Writes and reads a trace as JSON Lines: a header, the events and a verdict, one object a line.
- *
- * The tables list the fields of each record, and both the writer and the reader follow them.
- * Traces of other people's programs have other fields for some events.
- */
+/* Table-driven writer and reader for traces.  Some events have different fields if the nodes are
+ * external programs. */
 #include "core/trace/jsonl.h"
 
 #include <inttypes.h>
@@ -53,7 +50,7 @@ enum { SCHEMA = 2 };
 #define DROP_REASON WORD("reason", drop_reason, drop_table, .name, ALWAYS)
 #define SPAN TIME("from_us", span_from_us, SET), POSITIVE_TIME("until_us", span_until_us, SET)
 
-/* Each event begins with these, and with its name. */
+/* Each event starts with these fields and its name. */
 static const struct json_field common_event_fields[] = {
     POSITIVE_TIME("t_us", t_us, ALWAYS),
     NUMBER("seq", seq, ALWAYS),
@@ -115,7 +112,7 @@ static const struct json_field *const events[EVENT_COUNT] = {
                           POSITIVE_TIME("waited_us", cpu_wait_us, ALWAYS)),
 };
 
-/* Where programs differ: their own words, and null for what they do not report. */
+/* Overrides for programs, which use their own names, and null for unreported values. */
 #define PROGRAM_TERM FIELD("term", TERM, term, ALWAYS)
 #define PROGRAM_REASON FIELD("why", TEXT, explanation, SET)
 #define PROGRAM_MESSAGE                                                                            \
@@ -188,13 +185,13 @@ static const struct json_field header_fields[] = {
 static const struct json_field sent_fields[] = { MESSAGE_KINDS(SENT){ .name = NULL } };
 
 static const struct json_field *const verdict_fields[] = {
-    /* [names_messages] */
+    /* Indexed by subject.names_messages. */
     FIELDS(VERDICT, { "messages", FIELD_OBJECT, WHEN_ALWAYS, .inner = sent_fields }),
     FIELDS(VERDICT, FIELD("messages", TYPES, type, ALWAYS)),
 };
 #undef RECORD
 
-/* Returns the table of fields for a kind of event.  `programs` says that the nodes are programs. */
+/* Returns the field table for an event.  `programs` is true if the nodes are programs. */
 static const struct json_field *event_fields(const struct event *event, bool programs) {
     const enum event_kind kind = event->kind;
     REQUIRE(kind < EVENT_COUNT);
@@ -223,8 +220,8 @@ const char *event_field_name(const struct event_info *kind, int i) {
 
 /* ---- writing ---- */
 
-/* Writes a JSON string, after a comma unless it begins a list or object or follows a colon.
- * Bytes that are not UTF-8 become '?', so that no text gets too long to be read back. */
+/* Writes a JSON string, preceded by a comma if needed.  Invalid UTF-8 becomes '?', so that no text
+ * grows too long to be read back. */
 static void write_string(struct text *out, const char *string) {
     /* The caller has written at least the opening "{", so there is a last character. */
     if (strchr("{[:", out->data[out->length - 1]) == NULL)
@@ -232,7 +229,7 @@ static void write_string(struct text *out, const char *string) {
     text_add_char(out, '"');
 
     while (*string != '\0') {
-        /* Copy a run of printable ASCII at once, then deal with the one character after it. */
+        /* Copy a run of printable ASCII, then handle the character after it. */
         size_t plain = 0;
         while (string[plain] >= ' ' && string[plain] <= '~' && string[plain] != '"' &&
                string[plain] != '\\')
@@ -260,12 +257,11 @@ static void write_nodes(struct text *out, const char *prefix, struct node_set se
     }
 }
 
-/* Writes a field whose type is a list.  Only the part for that type does anything; types that
- * belong to the header take their items from `header`. */
+/* Writes an array field.  Header fields take their items from `header`. */
 static void write_list(const struct json_field *field, const void *record,
                        const struct trace_header *header, struct text *out) {
     const void *at = (const char *)record + field->offset;
-    /* The record is an event for FIELD_CHANGES, the only type that uses this. */
+    /* Only FIELD_CHANGES uses this, and its record is an event. */
     const struct event *event = record;
     text_add_char(out, '[');
     if (field->type == FIELD_SET)
@@ -300,7 +296,7 @@ static void write_fields(const struct json_field *fields, const void *record,
 static void write_value(const struct json_field *field, const void *record, int64_t number,
                         const struct trace_header *header, struct text *out) {
     const void *at = (const char *)record + field->offset;
-    /* Each of these two is used only for its own type: FIELD_TYPES and FIELD_TERM. */
+    /* Used only for FIELD_TYPES and FIELD_TERM, respectively. */
     const struct trace_verdict *verdict = record;
     const uint32_t term = (uint32_t)number;
 
@@ -318,8 +314,7 @@ static void write_value(const struct json_field *field, const void *record, int6
             text_add_int(out, number);
         break;
     case FIELD_TERM:
-        /* A "named" term packs a number with a node that breaks ties, or with NODE_NONE.  It is
-         * written as a list of the two. */
+        /* A named term is written as [number, node]. */
         if (term == TERM_NONE)
             text_add(out, "null");
         else if (!term_is_named(term))
@@ -374,8 +369,7 @@ static void write_value(const struct json_field *field, const void *record, int6
     }
 }
 
-/* Writes the fields of an object whose "{" has been written.  Optional fields are
- * left out if they are not set. */
+/* Writes the fields of an object after its "{", omitting unset optional fields. */
 static void write_fields(const struct json_field *fields, const void *record,
                          const struct trace_header *header, struct text *out) {
     for (const struct json_field *field = fields; field->name != NULL; field++) {
@@ -431,19 +425,18 @@ void jsonl_write_verdict(const struct trace_verdict *verdict, const struct trace
 
 /* ---- reading ---- */
 
-/* Keeps the first problem and ignores the rest, so that callers check only once, at the end. */
+/* Records only the first error, so that callers check once, at the end. */
 struct json_parser {
-    const char *record, *event, *object; /* where it is, for messages, or NULL */
+    const char *record, *event, *object; /* context for messages; each may be NULL */
     const struct json_field *field;      /* the one being read */
-    uint8_t nodes;                       /* limits names */
-    struct node_set ring;                /* the nodes that the header's ring has named */
+    uint8_t nodes;                       /* node count, for validating names */
+    struct node_set ring;                /* the nodes seen in the header's ring */
     bool failed;
     struct err_info *info;
-    char string[512]; /* the last one decoded; ours are all shorter */
+    char string[512]; /* the last decoded string */
 };
 
-/* Records a problem, unless there was one before.  The message begins with where it is: the kind
- * of event or record, and the inner object. */
+/* Records the first error, prefixed with the event or record kind and the inner object. */
 __attribute__((format(printf, 2, 3))) static void fail(struct json_parser *parser,
                                                        const char *format, ...) {
     va_list arguments;
@@ -475,12 +468,11 @@ static void fail_value(struct json_parser *parser, const char *name, const char 
          expected);
 }
 
-/* Does the JSON value have the type that the field needs?  If not, or if it is missing (NULL),
- * this records the problem.  It relies on the order of enum field_type. */
+/* Returns true if the value has the field's JSON type.  Otherwise, or if it is NULL, records an
+ * error. */
 static bool check_type(struct json_parser *parser, const struct json_field *field,
                        const char *value) {
-    /* In that order come: integers, FIELD_BOOL, strings up to FIELD_SEED, objects, and lists
-     * from FIELD_SET on.  Each test below overrides the one before. */
+    /* This relies on the order of enum field_type.  Each test overrides the previous one. */
     enum json_type type = field->type >= FIELD_SET ? JSON_ARRAY : JSON_OBJECT;
     if (field->type <= FIELD_SEED)
         type = JSON_STRING;
@@ -501,7 +493,7 @@ static const char *read_string(struct json_parser *parser, const char *value) {
     return parser->string;
 }
 
-/* Returns a JSON integer from min to max.  For anything else it records a problem and returns 0. */
+/* Returns a JSON integer from min to max, or records an error and returns 0. */
 static int64_t read_integer(struct json_parser *parser, const char *value, int64_t min,
                             int64_t max) {
     int64_t number = 0;
@@ -511,8 +503,7 @@ static int64_t read_integer(struct json_parser *parser, const char *value, int64
     return 0;
 }
 
-/* Returns the node with this name, "A" for 0.  If the trace has no such node, it records a
- * problem and returns 0. */
+/* Returns the node with this name, or records an error and returns 0. */
 static uint8_t read_node(struct json_parser *parser, const char *name) {
     if (name[0] >= 'A' && name[0] < 'A' + parser->nodes && name[1] == '\0')
         return (uint8_t)(name[0] - 'A');
@@ -527,7 +518,7 @@ static uint32_t read_term(struct json_parser *parser, const char *value) {
     struct json_member number, name;
     if (json_type_of(value) == JSON_NULL)
         return TERM_NONE;
-    /* A plain number must stay below TERM_NAMED, from which on terms are packed with a name. */
+    /* Values from TERM_NAMED on are reserved for named terms. */
     if (json_type_of(value) != JSON_ARRAY)
         return (uint32_t)read_integer(parser, value, 0, TERM_NAMED - 1);
 
@@ -547,9 +538,8 @@ static uint32_t read_term(struct json_parser *parser, const char *value) {
                : term_with_name(term, read_node(parser, read_string(parser, name.value)));
 }
 
-/* Stores one string of the list that is being read, as the field's type demands.  The nodes of
- * FIELD_SET and FIELD_NODES go into *set.  `record` is an event for FIELD_CHANGES, and the
- * header for the ring, the rules and the members. */
+/* Stores one string of the current array.  Nodes of FIELD_SET and FIELD_NODES go into *set.
+ * `record` is an event for FIELD_CHANGES, and the header for FIELD_RING and FIELD_RULES. */
 static void read_item(struct json_parser *parser, const char *item, void *record,
                       struct node_set *set) {
     const enum field_type type = parser->field->type;
@@ -567,8 +557,7 @@ static void read_item(struct json_parser *parser, const char *item, void *record
         if (set_has(parser->ring, node))
             fail(parser, "`%s` must name each node once", name);
         else
-            /* The nodes so far are distinct, so their count is the next place, and below
-             * NODES_MAX. */
+            /* The nodes so far are distinct, so their count is a valid index. */
             header->ring[set_count(parser->ring)] = node;
         parser->ring = set_with(parser->ring, node);
     } else if (type == FIELD_RULES) {
@@ -582,8 +571,7 @@ static void read_item(struct json_parser *parser, const char *item, void *record
     }
 }
 
-/* Reads a JSON list of strings into the current field of the record.  Of the header's FIELD_NODES
- * only the count is stored. */
+/* Reads an array of strings into the current field.  For FIELD_NODES only the count is stored. */
 static void read_list(struct json_parser *parser, const char *list, void *record) {
     const struct json_field *field = parser->field;
     void *at = (char *)record + field->offset;
@@ -626,8 +614,8 @@ static void read_types(struct json_parser *parser, const char *object, struct tr
     }
 }
 
-/* Returns the value of the current field, whose member is stored as an integer: a number, term,
- * bool, node or enum.  If it is wrong, this records a problem and returns 0. */
+/* Returns the value of a field stored as an integer (number, term, bool, node or enum), or records
+ * an error and returns 0. */
 static int64_t read_number(struct json_parser *parser, const char *value) {
     const struct json_field *field = parser->field;
     if (field->type == FIELD_TERM)
@@ -647,7 +635,7 @@ static int64_t read_number(struct json_parser *parser, const char *value) {
     case FIELD_NUMBER_OR_NULL:
         return read_integer(parser, value, 0, TIME_NEVER - 1);
     case FIELD_BOOL:
-        /* The syntax has been checked, so the first letter tells `true` from `false`. */
+        /* The JSON is valid, so the first letter is enough. */
         return *value == 't';
     case FIELD_PROPERTY:
     case FIELD_WORD:
@@ -655,7 +643,7 @@ static int64_t read_number(struct json_parser *parser, const char *value) {
             if (json_string_equals(value, field_enum_name(field, i)))
                 return i;
         }
-        if (field->when != WHEN_SET) /* an optional field may have a newer program's words */
+        if (field->when != WHEN_SET) /* a newer version may add values to an optional field */
             fail(parser, "field `%s` is `%.80s`, which is unknown", field->name,
                  read_string(parser, value));
         return 0;
@@ -698,7 +686,7 @@ static void read_value(struct json_parser *parser, const struct json_field *fiel
         if (text.truncated)
             fail(parser, "field `%s` is longer than %zu bytes", field->name, field->bytes - 1);
     } else if (field->type == FIELD_COMMAND) {
-        /* The kind of a note is a field of its own, which may have come first. */
+        /* Preserve note_kind, a separate field that may have been read first. */
         struct command *command = at;
         const uint8_t note_kind = command->note_kind;
         if (!command_parse(read_string(parser, value), parser->nodes, command))
@@ -720,9 +708,8 @@ static void read_value(struct json_parser *parser, const struct json_field *fiel
     }
 }
 
-/* Reads a JSON object into the record, by the table `fields`.  Unknown fields are ignored, since
- * a newer version may have written them.  A field that is there twice, or is required and
- * missing, is a problem. */
+/* Reads a JSON object into the record.  Unknown fields are ignored for forward compatibility.
+ * Duplicate fields and missing required fields are errors. */
 static void read_object(struct json_parser *parser, const char *object,
                         const struct json_field *fields, void *record) {
     const struct json_field *next = fields;
@@ -757,8 +744,7 @@ static void read_object(struct json_parser *parser, const char *object,
     }
 }
 
-/* Returns the string in the field `name`, which decides what the rest of the record is.  If
- * there is none, it records a problem and returns "". */
+/* Returns the string in the discriminator field `name`, or records an error and returns "". */
 static const char *read_tag(struct json_parser *parser, const char *object, const char *name) {
     const struct json_field field = { .name = name, .type = FIELD_TEXT };
     const char *value = json_find(object, name);
@@ -796,8 +782,8 @@ static bool header_matches_subject(const struct trace_header *header) {
     return text_equal(header->programs.command, header->subject->name);
 }
 
-/* Sets the subject of a header, and reads its own fields.  A trace does not name its subject: the
- * fields that it has tell. */
+/* Determines the subject of a header and reads its fields.  A trace does not name its subject, so
+ * it is inferred from the fields. */
 static void read_subject(struct json_parser *parser, const char *object, struct trace_header *out) {
     const struct subject *const *subjects = subjects_all();
     int index = 0;
@@ -836,8 +822,8 @@ static void read_header(struct json_parser *parser, const char *object, struct t
     if (parser->failed)
         return;
 
-    /* timers_derive() keeps the given timers and computes the others.  The ranges in
-     * header_fields and the checks above meet what it and elect_set_ring() require. */
+    /* The ranges in header_fields and the checks above satisfy the preconditions of
+     * elect_set_ring() and timers_derive(). */
     struct elect_config *elect = &out->elect;
     const struct timers specified = elect->timers;
     elect_set_ring(elect, out->ring, elect->nodes);
@@ -862,8 +848,7 @@ static bool find_kind(const char *name, const struct subject *subject, struct ev
     return false;
 }
 
-/* Reads an event by the table for its kind.  Where nodes report roles in words of their own, the
- * enum role is derived from these. */
+/* Reads an event.  If the nodes report role names, derives the enum role from the name. */
 static void read_event(struct json_parser *parser, const char *object,
                        const struct subject *subject, struct event *out) {
     const char *name = read_tag(parser, object, "event");

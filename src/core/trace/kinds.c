@@ -1,4 +1,4 @@
-/* The kinds of a cluster's nodes, and their words. */
+/* Parses, validates and prints node kinds. */
 #include "core/trace/kinds.h"
 
 #include <string.h>

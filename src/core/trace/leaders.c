@@ -1,4 +1,4 @@
-/* Finds out which primaries of a multi-primary system are apart. */
+/* Determines which primaries of a multi-primary system are partitioned from each other. */
 #include "core/trace/leaders.h"
 
 #include "core/base/node.h"

@@ -1,4 +1,4 @@
-/* Checks and takes apart the value of --names. */
+/* Validates and parses the value of --names. */
 #include "core/trace/node_names.h"
 
 #include <ctype.h>
@@ -15,7 +15,7 @@ int node_names_list_length(const char *names) {
     return commas > 0 ? commas + 1 : 0;
 }
 
-/* A leading zero is kept for the width: "db01" counts on to "db10". */
+/* A leading zero sets the width: "db01" continues to "db10". */
 static struct short_text numbered_name(const char *first, uint8_t node) {
     const int length = (int)strlen(first);
     const int number = node + (first[length - 1] == '1');
@@ -52,7 +52,7 @@ static bool is_host_name(const char *name) {
     return is_valid;
 }
 
-/* Is the number at its end 0 or 1? */
+/* Returns true if the name ends in the number 0 or 1. */
 static bool can_count_up(const char *name) {
     size_t stem = strlen(name) - 1;
     if (name[stem] != '0' && name[stem] != '1')
@@ -63,7 +63,7 @@ static bool can_count_up(const char *name) {
     return stem > 0 && !isdigit((unsigned char)name[stem - 1]);
 }
 
-/* Host names that differ only in their case are the same. */
+/* Host names are case-insensitive. */
 static bool is_repeated(const char *names, uint8_t node) {
     const struct short_text name = node_names_at(names, node);
     const size_t length = strlen(name.data);

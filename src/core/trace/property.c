@@ -1,4 +1,4 @@
-/* The table of the properties that runs are judged by, such as S1 (election safety). */
+/* The property table and lookups, including subject-defined properties. */
 #include "core/trace/property.h"
 
 #include "core/base/require.h"
@@ -12,8 +12,8 @@ static const struct property_info common[] = { PROPERTIES(X) };
 
 static const struct property_info unused = { "", "", "", "", "", 0, NULL };
 
-/* Returns the row of a property that a subject brings, and sets *table to the one that has it.  A
- * table that neighbours share counts once. */
+/* Returns the row of a subject-defined property and sets *table to its table.  A table shared by
+ * adjacent subjects counts once. */
 static const struct property_info *find_custom(enum property property,
                                                const struct property_info **table) {
     enum property number = PROPERTY_FIRST_CUSTOM;

@@ -1,7 +1,4 @@
-/* The questions that the state of a cluster answers.
- *
- * To foresee a node's next step, it mirrors the rules of election/elect.c.
- */
+/* Queries on the cluster state.  Those that predict a node's next step mirror election/elect.c. */
 #include "core/trace/state.h"
 
 #include <stdlib.h>
@@ -33,7 +30,7 @@ const struct state_message *state_message(const struct state *self, uint64_t id)
 }
 
 struct state_message state_message_from_event(const struct event *event, uint64_t number) {
-    /* The flight's sent_us is when the hop began; the event's sent_us is when a heartbeat left its
+    /* Our sent_us is the start of this hop; the event's sent_us is when a heartbeat left its
      * origin. */
     struct state_message flight = {
         .id = event->id,
@@ -65,14 +62,13 @@ const char *status_name(enum node_status status) {
 }
 
 bool state_lease_pending(const struct state *self, uint8_t node) {
-    /* on_role() sets the role, and only the EVENT_LEASE after it sets lease_until_us. */
+    /* on_role() sets the role, and only the EVENT_LEASE after it sets the lease. */
     const struct state_node *n = &self->node[node];
     return n->live && n->role == ROLE_LEADER && n->lease_until_us == TIME_PAST;
 }
 
-/* Returns when the node's current pre-vote ends, or TIME_PAST if it has none.  It lasts for E,
- * whatever became of its message.  For a node that had nobody to ask, it lasts that instant
- * only. */
+/* Returns when the node's current pre-vote ends, or TIME_PAST if there is none.  A pre-vote lasts
+ * for E, or only an instant if there is no node to ask. */
 static int64_t pre_vote_end_us(const struct state *self, const struct state_node *n) {
     if (n->pre_vote_us == TIME_PAST)
         return TIME_PAST;
@@ -135,13 +131,13 @@ bool state_can_commit(const struct state *self, uint8_t leader) {
     if (self->minority_elects || n->term == TERM_NONE || n->lease_until_us != TIME_NEVER)
         return true;
 
-    /* Has another node had a lease in this same term? */
+    /* Check whether another node has had a lease in the same term. */
     for (uint8_t i = 0; i < self->elect.nodes; i++) {
         if (i != leader && self->node[i].has_led && self->node[i].term == n->term)
             return true;
     }
 
-    /* It goes by its own list of voters, be that right or wrong. */
+    /* Use the leader's own view of the voters, even if that is wrong. */
     return voters_satisfy(&self->voters, leader, state_supporters(self, leader));
 }
 
@@ -161,10 +157,10 @@ int64_t state_next_pre_vote_us(const struct state *self, uint8_t node) {
 
     const struct timers *timers = &self->elect.timers;
     const struct state_node *n = &self->node[node];
-    /* A turn is the stagger between nodes, or a hop's timeout if it asks directly. */
+    /* A slot is the stagger between nodes, or the hop timeout for a broadcast. */
     const int64_t slot_us =
         state_pre_votes_directly(self, node) ? timers->hop_timeout_us : timers->stagger_us;
-    /* A node that has not voted is free from the start of the run. */
+    /* A node that has never voted may vote from time 0. */
     const int64_t free_us = n->vote_until_us == TIME_PAST ? 0 : n->vote_until_us;
     return time_plus(time_max(free_us, time_plus(n->last_attempt_us, timers->pre_vote_interval_us)),
                      node * slot_us);
@@ -172,8 +168,8 @@ int64_t state_next_pre_vote_us(const struct state *self, uint8_t node) {
 
 struct node_set state_votes_for(const struct state *self, uint8_t node) {
     if (node >= self->elect.nodes)
-        return SET_EMPTY; /* an event of a trace may name none */
-    /* A node that became a candidate this very moment has no VOTE event yet. */
+        return SET_EMPTY; /* an event in a trace may have no node */
+    /* A node that has just become a candidate has no VOTE event yet. */
     struct node_set voters = self->node[node].role != ROLE_FOLLOWER ? set_of(node) : SET_EMPTY;
 
     for (uint8_t i = 0; i < self->elect.nodes; i++) {
@@ -192,8 +188,8 @@ struct node_set state_collected_votes(const struct state *self,
         return SET_EMPTY;
 
     const struct state_node *origin = &self->node[flight->to];
-    /* A pre-vote is over once its origin is no longer a follower.  A heartbeat is the latest if
-     * it left when the origin's last one did. */
+    /* A pre-vote is over once its origin is no longer a follower.  A heartbeat is current if it is
+     * the origin's latest. */
     const bool current =
         flight->message == MESSAGE_PRE_VOTE
             ? origin->role == ROLE_FOLLOWER
@@ -270,7 +266,7 @@ struct node_set state_running_leaders(const struct state *self, int64_t now_us) 
 }
 
 struct node_set state_expired_leaders(const struct state *self, int64_t now_us) {
-    /* At the beginning of time every lease runs, except those that are still pending. */
+    /* At TIME_PAST every lease is valid, except pending ones. */
     return set_minus(state_leaders(self, TIME_PAST), state_leaders(self, now_us));
 }
 
@@ -287,7 +283,6 @@ struct node_set state_non_reporting(const struct state *self, int64_t now_us) {
     return set;
 }
 
-/* Divides the awake primaries into the sides that have no path between them. */
 static struct sides sides_of(const struct state *self, struct node_set primaries) {
     return leaders_sides(&self->cuts, &self->voters.kinds, state_running(self), primaries);
 }
@@ -308,7 +303,7 @@ bool state_leads_with(const struct state *self, uint8_t one, uint8_t leader) {
     return sides.first[one] != NODE_NONE && sides.first[one] == sides.first[leader];
 }
 
-/* Returns the primary that stands for all of them, or NODE_NONE. */
+/* Returns the representative primary, or NODE_NONE. */
 static uint8_t first_primary(const struct state *self, int64_t now_us) {
     const struct node_set running = state_running_leaders(self, now_us);
     const struct node_set connected = set_intersect(running, state_connected(self));
@@ -354,7 +349,7 @@ uint8_t state_agreed_leader(const struct state *self, struct node_set among, int
     if (set_is_empty(running))
         return NODE_NONE;
 
-    /* Take the leader of the first node that can be asked; all others must name the same. */
+    /* All reporting nodes must name the same leader as the first. */
     const uint8_t leader = set_is_empty(reporting)
                                ? state_leader(self, now_us)
                                : state_accepted_leader(self, set_first(reporting), now_us);
@@ -367,13 +362,13 @@ uint8_t state_agreed_leader(const struct state *self, struct node_set among, int
             return NODE_NONE;
     }
 
-    /* If `asked` is less than `running`, some nodes are silent, and need time to hear of it. */
+    /* Non-reporting nodes need time to learn of the leader. */
     return set_equal(reporting, running) || now_us >= state_announced_us(self, leader) ? leader
                                                                                        : NODE_NONE;
 }
 
 int64_t state_propagation_us(const struct state *self) {
-    /* That is 20 hops, which is twice round the largest ring. */
+    /* Twice around the largest ring. */
     enum { HOPS = 20 };
     return HOPS * self->elect.timers.hop_us;
 }
@@ -431,13 +426,12 @@ bool state_is_quorum(const struct state *self, struct node_set votes) {
 }
 
 struct node_set state_component(const struct state *self, uint8_t node) {
-    /* A message moves on only if its acknowledgement comes back, so each link must work both
-     * ways. */
+    /* Hops must be acknowledged, so each link must work both ways. */
     return cuts_group(&self->cuts, state_running(self), node);
 }
 
 struct node_set state_connected(const struct state *self) {
-    /* A node that is still joining has no vote, so it only decides between groups with as many. */
+    /* A joining node has no vote, so it only breaks ties. */
     struct node_set best = SET_EMPTY, left = state_running(self);
     while (!set_is_empty(left)) {
         const struct node_set group = state_component(self, set_first(left));
@@ -464,7 +458,7 @@ bool state_quorum_is_pending(const struct state *self) {
     if (self->elect.policy != QUORUM_ACTIVE || state_is_quorum(self, state_connected(self)))
         return false;
 
-    /* In the end, the members will be the live nodes. */
+    /* Eventually the members will be the live nodes. */
     for (uint8_t node = 0; node < self->elect.nodes; node++) {
         if (set_has(state_running(self), node) &&
             2 * set_count(state_component(self, node)) > set_count(state_live(self)))

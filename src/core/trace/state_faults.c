@@ -1,4 +1,4 @@
-/* Applies commands to the state, and tells whether their effect is in place. */
+/* Applies fault commands to the state, and tests whether they are in effect. */
 #include "core/trace/state_faults.h"
 
 #include "core/base/node.h"
@@ -7,25 +7,24 @@
 #include "core/trace/state.h"
 #include "core/trace/subject_trace.h"
 
-/* Does this command set an amount for links, like `delay` or `loss`?  Cuts are not such faults. */
+/* Returns true for per-link faults with a magnitude, such as `delay` and `loss`, but not for
+ * cuts. */
 static bool is_link_fault(enum command_kind kind) {
     if (kind == COMMAND_CUSTOM)
         return false;
     return command_info[kind].shape == SHAPE_DURATION || command_info[kind].shape == SHAPE_PERCENT;
 }
 
-/* Returns the index of a kind of link fault in other_faults, or -1 for `delay`, which has an
- * array of its own. */
+/* Returns the index of a link fault in other_faults, or -1 for `delay`, which has a separate
+ * array. */
 static int fault_index(enum command_kind kind) {
-    /* The index is the number of such kinds before this one in the enum. */
     int index = 0;
     for (enum command_kind k = 0; k < kind; k++)
         index += k != COMMAND_DELAY && is_link_fault(k);
     return kind == COMMAND_DELAY ? -1 : index;
 }
 
-/* Does the command apply to the link from `from` to `to`?  One that names no link applies to
- * all. */
+/* A command that names no link applies to all links. */
 static bool names_link(const struct command *command, uint8_t from, uint8_t to) {
     return command->from == NODE_NONE || (command->from == from && command->to == to);
 }
@@ -98,8 +97,8 @@ bool state_reflects(const struct state *self, const struct command *command) {
     return all;
 }
 
-/* Notes why the running nodes that a command names are about to stop.  `revive` kills a node that
- * is still shutting down. */
+/* Records why the command's live nodes are about to stop.  `revive` kills a node that is still
+ * shutting down. */
 static void record_stop_cause(struct state *self, const struct command *command) {
     for (uint8_t i = 0; i < self->elect.nodes; i++) {
         struct state_node *node = &self->node[i];
@@ -133,7 +132,7 @@ void state_apply_command(struct state *self, const struct command *command) {
     for (uint8_t i = 0; i < self->elect.nodes && command->kind == COMMAND_WIPE; i++)
         self->node[i].is_wiped |= set_has(command->nodes, i) && self->subject->runs_command;
 
-    /* drifted_us lets on_vote() recognise a vote that is only restated at the new rate. */
+    /* drifted_us lets on_vote() recognize a vote that is only rescaled to the new rate. */
     for (uint8_t i = 0; i < self->elect.nodes && command->kind == COMMAND_DRIFT; i++) {
         if (!set_has(command->nodes, i))
             continue;
@@ -146,7 +145,6 @@ void state_apply_command(struct state *self, const struct command *command) {
             self->clock_offset_us[i] = command_clock_offset_us(command, self->clock_offset_us[i]);
     }
 
-    /* What remains are the faults with an amount for each link, such as `delay` and `loss`. */
     if (!is_link_fault(command->kind))
         return;
 

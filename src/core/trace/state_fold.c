@@ -43,12 +43,12 @@ static const struct state_node new_node = {
 };
 
 void state_init(struct state *self, const struct trace_header *header) {
-    /* The large array of flights is not cleared, to save time. */
+    /* To save time, the large in_flight array is not cleared. */
     const struct elect_config *elect = &header->elect;
     const struct subject *subject = header->subject;
     REQUIRE(elect->nodes >= 1 && elect->nodes <= NODES_MAX);
 
-    /* `flight` is the last member. */
+    /* in_flight is the last member. */
     memset(self, 0, offsetof(struct state, in_flight));
     self->subject = header->subject;
     self->has_many_leaders = subject->has_startup && programs_have_many_leaders(&header->programs);
@@ -69,7 +69,6 @@ void state_init(struct state *self, const struct trace_header *header) {
                 subject->reports_roles ? header->programs.voters : SET_EMPTY);
     if (subject->has_startup)
         voters_set_kinds(&self->voters, &header->programs.kinds);
-    /* The membership's versions count from 1. */
     self->version = 1;
     self->availability.until_us = TIME_NEVER;
     failovers_init(&self->availability.failovers, self->has_many_leaders);
@@ -80,23 +79,22 @@ void state_init(struct state *self, const struct trace_header *header) {
         subject->trace->begin(self, header);
 }
 
-/* Records that the node has no lease, so that its next one counts as an election. */
+/* Clears the node's lease, so that its next one counts as an election. */
 static void lose_lease(struct state_node *node) {
     node->lease_until_us = TIME_PAST;
     node->lease_term = 0;
     node->has_led = false;
 }
 
-/* Resets a node that starts or is revived.  It keeps its count of refused writes, and gets the term
- * and the vote that the event tells.  A program keeps the term that it last reported, unless its
- * disk was wiped. */
+/* Resets a starting node, except for its count of rejected writes.  The term and vote come from the
+ * event; a program keeps its last reported term unless its disk was wiped. */
 static void on_start(struct state *self, struct state_node *node, const struct event *event) {
     const struct state_node previous = *node;
     *node = new_node;
     node->live = true;
     node->started = true;
     node->reports_no_leader = previous.reports_no_leader;
-    /* Only a node that is polled can stop without a command or an error. */
+    /* Only a polled node can stop without a command or an error. */
     node->stop_cause = self->subject->is_polled ? STOP_EXIT : STOP_KILL;
     node->rejected_writes = previous.rejected_writes;
     node->term = self->subject->reports_roles ? previous.term : event->term;
@@ -111,7 +109,7 @@ static void on_start(struct state *self, struct state_node *node, const struct e
 
     if (previous.started)
         node->revived_us = event->t_us;
-    /* A node that is polled is not taken for a follower before it has said so. */
+    /* A polled node is not assumed to be a follower until it reports so. */
     if (self->subject->is_polled) {
         node->reports_no_leader = false;
         text_copy(node->role_name, sizeof node->role_name, ROLE_NAME_STARTING);
@@ -122,9 +120,9 @@ static void on_start(struct state *self, struct state_node *node, const struct e
     self->disturbed_us = event->t_us;
 }
 
-/* Returns the nodes that can have voted for a candidate since it asked, if no link has changed.
- * Among them are those that have stopped or paused since: a fault that waits for a message or a
- * write strikes without a command, and may come right after the vote. */
+/* Returns the nodes that may have voted for a candidate, assuming that no link has changed.
+ * Includes nodes that have stopped or paused since, because a deferred fault may take effect right
+ * after the vote. */
 static struct node_set possible_voters(const struct state *self, uint8_t candidate) {
     struct node_set were_running = state_running(self);
     for (uint8_t i = 0; i < self->elect.nodes; i++) {
@@ -135,10 +133,11 @@ static struct node_set possible_voters(const struct state *self, uint8_t candida
     return cuts_group(&self->cuts, were_running, candidate);
 }
 
-/* Applies a change of role or term.  A node that no longer leads loses its lease.  In the
- * built-in election, one that gives up or resigns is also released from its vote for itself. */
+/* Applies a role or term change.  A node that no longer leads loses its lease.  In the built-in
+ * election, stepping down also releases its vote for itself. */
 static void on_role(struct state *self, struct state_node *node, const struct event *event) {
-    /* Was a program elected on a side without a majority, with no fault since it asked? */
+    /* Detect an election without a reachable majority, with no fault since the node became a
+     * candidate. */
     if (self->subject->reports_roles && event->role == ROLE_LEADER &&
         node->role == ROLE_CANDIDATE && node->changed_us > self->disturbed_us &&
         !voters_satisfy(&self->voters, event->node, possible_voters(self, event->node)))
@@ -157,7 +156,7 @@ static void on_role(struct state *self, struct state_node *node, const struct ev
         state_end_pre_vote(node);
     if (event->role == ROLE_LEADER)
         return;
-    /* A node that had a lease steps down: that is the loss of a leader. */
+    /* A node that had a lease steps down: the loss of a leader. */
     if (node->has_led)
         self->disturbed_us = event->t_us;
 
@@ -168,22 +167,19 @@ static void on_role(struct state *self, struct state_node *node, const struct ev
     node->collected_votes = SET_EMPTY;
     node->resigned = event->reason == REASON_RESIGNED &&
                      !rule_is_broken(self->elect.broken, RULE_RESIGNED_GOES_LAST);
-    /* It gives up if its lease ended, it never got one, or it resigned.  Only then is it
-     * released. */
     if (!reason_is_step_down(event->reason) || rule_is_broken(self->elect.broken, RULE_RELEASE))
         return;
 
-    /* By rules 6 (stepping down) and 9 (resigning) it may vote for others at once, but starts a
-     * pre-vote no sooner than before.  So last_attempt_us is set to E before the end of the vote.
-     */
+    /* By rules 6 and 9 it may vote for others immediately, but starts no pre-vote before its own
+     * vote would have expired. */
     node->stepped_down = true;
     node->last_attempt_us =
         time_max(node->vote_until_us, event->t_us) - self->elect.timers.pre_vote_interval_us;
     node->vote_until_us = event->t_us;
 }
 
-/* Applies the node's vote for `leader`, which may be itself, and when it expires.
- * A vote answers a heartbeat.  A vote for another node also ends the node's own attempts. */
+/* Applies a vote for `leader`, which may be the node itself.  A vote implies a heartbeat, and a
+ * vote for another node ends the node's own pre-vote. */
 static void on_vote(struct state_node *node, const struct event *event, uint8_t leader) {
     /* Unless the vote only renews one that is still valid, an EVENT_FOLLOW comes next. */
     node->follows_winner &= event->term == node->follows_term && event->t_us <= node->vote_until_us;
@@ -192,7 +188,7 @@ static void on_vote(struct state_node *node, const struct event *event, uint8_t 
     node->vote_until_us = event->vote_until_us;
     node->released_us = TIME_PAST;
     if (node->drifted_us == event->t_us)
-        return; /* a new clock rate only restates the vote */
+        return; /* a new clock rate only rescales the vote */
     node->heartbeat_us = event->t_us;
     node->stepped_down = false;
     /* Its own new heartbeat begins with its own vote. */
@@ -205,7 +201,6 @@ static void on_vote(struct state_node *node, const struct event *event, uint8_t 
     state_end_pre_vote(node);
 }
 
-/* Takes in whom a node counts as voters. */
 static void on_voters(struct state *self, const struct event *event) {
     const bool is_forming = self->elections == 0 || !state_is_ready(self);
     if (self->subject->reports_roles)
@@ -213,7 +208,7 @@ static void on_voters(struct state *self, const struct event *event) {
                         (struct voter_view){ event->voters, event->next_voters }, is_forming);
 }
 
-/* Lets a node's list of voters count from now on, if enough nodes have come to share it. */
+/* Adopts a node's view of the voters once enough nodes share it. */
 static void settle_voters(struct state *self) {
     const struct node_set proposers = voters_proposers(&self->voters);
     for (uint8_t i = 0; i < self->elect.nodes; i++) {
@@ -225,7 +220,7 @@ static void settle_voters(struct state *self) {
     }
 }
 
-/* Has the node that this one follows won?  A vote counts only for the term in which it is given. */
+/* Returns true if the followed node has won.  A vote counts only in its own term. */
 static bool follows_elected_leader(const struct state *self, const struct state_node *follower) {
     if (follower->follows == NODE_NONE)
         return false;
@@ -277,8 +272,7 @@ static void on_node(struct state *self, const struct event *event) {
     case EVENT_RESUME:
     case EVENT_HANG:
     case EVENT_STORE: {
-        /* A node is paused while it is frozen (from PAUSE to RESUME) or waits for its disk (from
-         * HANG to STORE). */
+        /* A node is paused from PAUSE to RESUME, and from HANG to STORE. */
         const bool pauses = event->kind == EVENT_PAUSE || event->kind == EVENT_HANG;
         bool *flag = event->kind == EVENT_PAUSE || event->kind == EVENT_RESUME
                          ? &node->paused_by_command
@@ -319,9 +313,9 @@ static void on_node(struct state *self, const struct event *event) {
         node->follows_term = event->term;
         node->follows_winner = follows_elected_leader(self, node);
         if (self->subject->reports_roles && leader != NODE_NONE) {
-            /* News from a third node is not a heartbeat.  If no message has been seen at all,
-             * the news is taken to come from the leader.  A node that had to wait for its disk
-             * reports its leader later than it has heard from it. */
+            /* Information from a third node is not a heartbeat.  If no message was seen, assume
+             * that it came from the leader.  Use the arrival time, because a slow disk can delay
+             * the report. */
             if (node->last_sender == NODE_NONE)
                 node->heartbeat_us = event->t_us;
             else
@@ -330,7 +324,7 @@ static void on_node(struct state *self, const struct event *event) {
         }
         state_end_pre_vote(node);
         break;
-    case EVENT_RELEASE: /* its leader resigned: its pre-vote comes a little earlier than usual */
+    case EVENT_RELEASE: /* its leader resigned: its pre-vote starts one slot early */
         node->vote_until_us = event->t_us - self->elect.timers.stagger_us;
         node->released_us = event->t_us;
         break;
@@ -344,8 +338,8 @@ static void on_node(struct state *self, const struct event *event) {
 }
 
 void state_apply_event(struct state *self, const struct event *event) {
-    /* The events that can change who acts or commits, and what they do to a leader.
-     * All others have 0, which is OUTAGE_START. */
+    /* The events that can change who acts or commits, with the outage cause of each.  All others
+     * map to 0, which is OUTAGE_START. */
     static const enum outage_cause causes[EVENT_COUNT] = {
         [EVENT_START] = OUTAGE_STOP,      [EVENT_STOP] = OUTAGE_STOP,
         [EVENT_PAUSE] = OUTAGE_PAUSE,     [EVENT_STORE] = OUTAGE_DISK,
@@ -388,7 +382,7 @@ void state_apply_event(struct state *self, const struct event *event) {
     case EVENT_BUSY:
         busy_event(&self->busy, event);
         break;
-    case EVENT_READY: /* the time that a cluster takes to start is not an outage */
+    case EVENT_READY: /* startup time is not an outage */
         self->ready_us = event->t_us;
         *now = (struct availability){ .since_us = event->t_us,
                                       .counted_until_us = event->t_us,

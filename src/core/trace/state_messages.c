@@ -1,4 +1,4 @@
-/* Keeps the messages in flight, and what they tell of their senders and receivers. */
+/* Tracks messages in flight and their effects on senders and receivers. */
 #include "core/trace/state_messages.h"
 
 #include <string.h>
@@ -18,17 +18,15 @@ void state_end_pre_vote(struct state_node *node) {
     node->awaited_replies = SET_EMPTY;
 }
 
-/* The node `responder` has answered the pre-vote, or never will.  If it was the last one, the
- * pre-vote is over. */
+/* Stops waiting for `responder`.  The pre-vote ends when no reply is outstanding. */
 static void stop_waiting(struct state_node *candidate, uint8_t responder) {
     candidate->awaited_replies = set_without(candidate->awaited_replies, responder);
     if (set_is_empty(candidate->awaited_replies))
         state_end_pre_vote(candidate);
 }
 
-/* Returns whose answer a pre-vote message asks for or carries.  One that goes round the ring
- * answers for all nodes, under the name of its origin; a direct one answers for the node that
- * was asked. */
+/* Returns the node whose reply a pre-vote message requests or carries.  A pre-vote on the ring
+ * stands for all nodes and is recorded under its origin. */
 static uint8_t responder_of(const struct event *event) {
     if (!event->direct)
         return event->origin;
@@ -38,10 +36,10 @@ static uint8_t responder_of(const struct event *event) {
 void state_apply_send(struct state *self, const struct event *event) {
     if (self->skips_messages)
         return;
-    /* Messages have ids from 1. */
+    /* Message IDs start at 1. */
     if (event->id == 0 || event->from >= self->elect.nodes || event->to >= self->elect.nodes)
         return;
-    if (self->in_flight_count == STATE_IN_FLIGHT_MAX) { /* forget the oldest quarter */
+    if (self->in_flight_count == STATE_IN_FLIGHT_MAX) { /* discard the oldest quarter */
         self->in_flight_count -= STATE_IN_FLIGHT_MAX / 4;
         memmove(self->in_flight, self->in_flight + STATE_IN_FLIGHT_MAX / 4,
                 (size_t)self->in_flight_count * sizeof self->in_flight[0]);
@@ -53,8 +51,7 @@ void state_apply_send(struct state *self, const struct event *event) {
     *flight = state_message_from_event(event, self->events);
     flight->due_us = time_plus(event->t_us, latency_us);
 
-    /* In the built-in election only a message that leaves its origin tells something; one that is
-     * passed on does not. */
+    /* In the built-in election, a forwarded message reveals nothing about its sender. */
     struct state_node *from = &self->node[event->from];
     if (self->subject->names_messages) {
         if (from->role == ROLE_LEADER)
@@ -66,13 +63,12 @@ void state_apply_send(struct state *self, const struct event *event) {
     }
 }
 
-/* Updates the receiver of a message.  A program has heard from the sender, and from its leader
- * if that is the sender.  A node of the built-in election gives way to the pre-vote of a better
- * node, or adds a direct answer to those that it has collected. */
+/* Updates the receiver of a message.  For a program, records the sender.  A built-in node yields to
+ * a higher-priority pre-vote, or collects a direct reply. */
 static void on_deliver(struct state *self, const struct state_message *flight) {
     struct state_node *to = &self->node[flight->to];
     const bool pre_vote = flight->message == MESSAGE_PRE_VOTE;
-    /* A node that has resigned gives way to every other node. */
+    /* A node that has resigned yields to every other node. */
     const bool has_priority =
         flight->origin < flight->to || (to->resigned && flight->origin != flight->to);
     if (self->subject->names_messages) {
@@ -81,18 +77,18 @@ static void on_deliver(struct state *self, const struct state_message *flight) {
         to->last_sender = flight->from;
         to->last_received_us = self->now_us;
     } else if (pre_vote && has_priority) {
-        /* It gives way and waits for E, but only once for a candidate that asks directly.
-         * Nobody gives way without a quorum or with that rule switched off. */
+        /* It yields and waits for E, but only once for a broadcast pre-vote.  No node yields
+         * without a quorum or with that rule broken. */
         if (self->elect.policy == QUORUM_NONE || rule_is_broken(self->elect.broken, RULE_GIVE_WAY))
             return;
-        /* A node that is bound by a vote beyond the grace period ignores the pre-vote. */
+        /* A node whose vote outlasts the grace period ignores the pre-vote. */
         const int64_t grace_us = elect_pre_vote_grace_us(&self->elect, flight->to, to->role,
                                                          flight->origin, flight->direct);
         if (time_plus(self->now_us, grace_us) < to->vote_until_us)
             return;
 
         to->collected_votes = SET_EMPTY;
-        /* Its wait is never shortened: last_attempt_us can lie in the future (see state_fold.c). */
+        /* Never shorten the wait: last_attempt_us can be in the future (see state_fold.c). */
         if ((flight->direct && to->last_attempt_us != TIME_PAST) ||
             self->now_us <= to->last_attempt_us)
             return;
@@ -116,13 +112,13 @@ void state_apply_arrival(struct state *self, const struct event *event) {
             continue;
         if (event->kind == EVENT_DELIVER)
             on_deliver(self, &self->in_flight[i]);
-        /* The last flight fills the gap, so the array is only roughly in the order of sending. */
+        /* Fill the gap with the last entry, so the array is only roughly in send order. */
         self->in_flight[i] = self->in_flight[--self->in_flight_count];
         break;
     }
 
-    /* A dropped pre-vote ends the wait for its answer, unless a newer one replaces it or the
-     * lost hop is tried again. */
+    /* A dropped pre-vote ends the wait for its reply, unless it is superseded or the hop is
+     * retried. */
     if (event->kind != EVENT_DROP || event->message != MESSAGE_PRE_VOTE ||
         self->subject->names_messages)
         return;

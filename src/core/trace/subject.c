@@ -1,4 +1,4 @@
-/* The list of the subjects that this program has. */
+/* The registry of subjects. */
 #include "core/trace/subject.h"
 
 #include <stddef.h>

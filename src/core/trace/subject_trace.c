@@ -1,4 +1,5 @@
-/* Lists the commands and events of all subjects.  A table that neighbours share counts once. */
+/* Enumerates the commands and events of all subjects.  A table shared by adjacent subjects counts
+ * once. */
 #include "core/trace/subject_trace.h"
 
 #include <stddef.h>

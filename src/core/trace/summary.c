@@ -1,5 +1,4 @@
-/* Computes and words the four numbers of a run: failover time, downtime, split brain and lost
- * writes. */
+/* Computes and formats the metrics of a run. */
 #include "core/trace/summary.h"
 
 #include <stddef.h>
@@ -25,7 +24,7 @@ const struct summary_info summary_info[SUMMARY_METRIC_COUNT] = {
     [SUMMARY_LOST_WRITES] = { "lost writes", "lost_writes" },
 };
 
-/* ---- the numbers ---- */
+/* ---- metrics ---- */
 
 struct summary summary_unmeasured(void) {
     return (struct summary){ .failover_us = SUMMARY_UNMEASURED,
@@ -35,7 +34,6 @@ struct summary summary_unmeasured(void) {
                              .repeated_writes = SUMMARY_UNMEASURED };
 }
 
-/* Fills in the failover time, and what became of the leadership. */
 static void fill_failovers(struct summary *self, const struct availability *availability,
                            int64_t now_us) {
     const struct failovers *failovers = &availability->failovers;
@@ -57,7 +55,7 @@ static void fill_failovers(struct summary *self, const struct availability *avai
         self->leadership = LEADERSHIP_UNKNOWN; /* its successor led before it had stopped */
 }
 
-/* Returns the four numbers, as yet without regard to a busy machine. */
+/* Computes the metrics, without considering machine load. */
 static struct summary measure(const struct summary_source *source, const struct state *state,
                               const struct availability *availability, int64_t now_us) {
     struct summary self = summary_unmeasured();
@@ -77,14 +75,14 @@ static struct summary measure(const struct summary_source *source, const struct 
     return self;
 }
 
-/* How much waiting for a core there was in the known stretches of each of the three times. */
+/* CPU wait time within the known intervals of each time metric. */
 struct cpu_waits {
     const struct busy *busy;
-    int64_t ready_us; /* the cluster was seen to be well then, whatever its start had cost */
+    int64_t ready_us; /* the cluster was healthy then, so earlier waits are irrelevant */
     int64_t length_us[SUMMARY_TIME_METRIC_COUNT], waited_us[SUMMARY_TIME_METRIC_COUNT];
 };
 
-/* Adds a stretch.  The waiting in the lead_us before it counts, too, for it may be the cause. */
+/* Adds an interval.  Waits in the lead_us before it also count, because they may have caused it. */
 static void add_cpu_wait(struct cpu_waits *self, enum summary_metric metric, int64_t from_us,
                          int64_t length_us, int64_t lead_us) {
     if (length_us <= 0)
@@ -101,7 +99,7 @@ static void on_interval(void *context, bool is_downtime, int64_t from_us, int64_
                  until_us - from_us, 0);
 }
 
-/* Adds an outage.  One that no kill or pause began may be that of a leader that was held up. */
+/* An outage without a kill or pause may have been caused by a delayed leader. */
 static void add_outage_cpu_wait(struct cpu_waits *self, const struct outage *outage,
                                 int64_t failover_us) {
     const bool is_spontaneous = outage->cause == OUTAGE_ROLE || outage->cause == OUTAGE_LEASE;
@@ -109,7 +107,7 @@ static void add_outage_cpu_wait(struct cpu_waits *self, const struct outage *out
                  is_spontaneous ? failover_us : 0);
 }
 
-/* Finds the waiting within those stretches that the state still knows. */
+/* Sums the CPU waits within the intervals that the state still records. */
 static struct cpu_waits find_cpu_waits(const struct summary_source *source,
                                        const struct state *state, const struct availability *now,
                                        int64_t now_us) {
@@ -134,8 +132,8 @@ static struct cpu_waits find_cpu_waits(const struct summary_source *source,
     return found;
 }
 
-/* Marks the times that waiting for a core can have lengthened.  A stretch that the state no longer
- * knows is taken to have been as busy as the run on average. */
+/* Marks the times that CPU waits may have lengthened.  Intervals that are no longer recorded are
+ * assumed to have the run's average load. */
 static void mark_busy(struct summary *self, const struct state *state,
                       const struct availability *now, int64_t now_us) {
     const struct cpu_waits found = find_cpu_waits(self->source, state, now, now_us);
@@ -154,7 +152,7 @@ static void mark_busy(struct summary *self, const struct state *state,
         has_times |= value_us > 0;
     }
 
-    /* That nothing happened is a result, too, and is one of the whole run. */
+    /* If all times are 0, that result depends on the whole run. */
     self->machine_busy |= !has_times && busy_is_significant(in_run_us, run_us);
 }
 
@@ -224,7 +222,7 @@ bool summary_downtime_is_provisional(const struct summary *self) {
            self->lost_writes == SUMMARY_UNMEASURED && self->downtime_us != SUMMARY_UNMEASURED;
 }
 
-/* ---- words ---- */
+/* ---- formatting ---- */
 
 struct short_text summary_time(int64_t us) {
     if (us == 0)
@@ -287,7 +285,7 @@ void summary_describe_metric(const struct summary *self, enum summary_metric met
         text_addf(out, "%s not measured", name);
 }
 
-/* Writes a number as briefly as it can still be understood: "down 3.3s". */
+/* Writes a metric in compact form: "down 3.3s". */
 static void describe_briefly(const struct summary *self, enum summary_metric metric,
                              struct text *out) {
     static const char *const names[SUMMARY_METRIC_COUNT] = { "failover", "down", "split", "lost" };
@@ -431,7 +429,7 @@ void summary_describe_busy(const struct summary *self, struct text *out) {
     if (!self->machine_busy)
         return;
 
-    /* The simulator has no events that say for how long. */
+    /* The simulator does not record the wait time. */
     text_add(out, SUMMARY_BUSY_MARK " The machine was busy: the run waited ");
     if (self->cpu_wait_us > 0)
         text_addf(out, "up to %s ", summary_time(self->cpu_wait_us).data);
@@ -440,7 +438,7 @@ void summary_describe_busy(const struct summary *self, struct text *out) {
 
 /* ---- intervals ---- */
 
-/* Hands out the interval of this number that is being collected, if there is one. */
+/* Emits the open interval of this metric, if there is one. */
 static void close_interval(struct summary_intervals *self, enum summary_metric metric) {
     struct summary_interval *open = &self->open[metric];
     if (open->until_us > open->from_us)

@@ -1,4 +1,4 @@
-/* The usual source of the four numbers: the roles of the nodes. */
+/* The default source of the metrics: the nodes' roles. */
 #include "core/trace/summary_source.h"
 
 #include "core/base/node.h"
@@ -9,7 +9,7 @@
 #include "core/trace/subject_trace.h"
 #include "core/trace/summary.h"
 
-/* Is it known whether a node that claims to lead can also commit?  A poll does not tell. */
+/* Polling does not show whether a node that claims to lead can also commit. */
 static bool can_observe_commits(const struct state *state) {
     return !state->subject->is_polled;
 }
@@ -43,8 +43,8 @@ static struct node_set conflicting_leaders(const struct state *state, int64_t no
     return is_split ? now.serving : SET_EMPTY;
 }
 
-/* The intervals follow from how the totals grow, so nothing is left at the end.  Between two events
- * leases can only expire: a split brain lies at the beginning of that time, and downtime last. */
+/* Derives intervals from the growth of the totals.  Between two events leases can only expire, so a
+ * split brain lies at the start of that period and downtime at its end. */
 static void intervals_from_totals(struct summary_intervals *self, const struct state *state,
                                   int64_t now_us, bool is_end) {
     if (is_end)

@@ -1,4 +1,4 @@
-/* The words of `survives`. */
+/* The table of survivable faults. */
 #include "core/trace/survives.h"
 
 #define X(symbol, name, description) { name, description },

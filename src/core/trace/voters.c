@@ -1,8 +1,9 @@
-/* Who votes and who can lead, from the setting, the nodes' views and their roles.
+/* Derives the voters from the setting, the nodes' views and their roles.
  *
- * The rule for a change is the one that makes it safe in Raft, seen from outside: the new list has
- * a majority that goes by it, and the old list has none left that does not.  A leader in a minority
- * that shortens its list meets the first half at most, so the others still owe a leader. */
+ * A change is adopted under Raft's safety condition, as seen from outside: a majority of the new
+ * list uses it, and the nodes that do not are no majority of the old list.  A minority leader that
+ * shrinks its list meets at most the first condition, so the other nodes must still elect a leader.
+ */
 #include "core/trace/voters.h"
 
 #include <stddef.h>
@@ -35,7 +36,7 @@ enum voter_status voter_status_from_role(enum voter_status before, const char *r
     return VOTER_STATUS_FULL;
 }
 
-/* ---- questions ---- */
+/* ---- queries ---- */
 
 static bool is_majority_of(struct node_set list, struct node_set votes) {
     return 2 * set_count(set_intersect(votes, list)) > set_count(list);
@@ -54,7 +55,7 @@ struct node_set voters_current(const struct voters *self) {
     if (!set_is_empty(stores))
         return stores;
 
-    /* A cluster does not get rid of its duties by having every node call itself a learner. */
+    /* If every node is a non-voter, count all of them, so that a leader is still required. */
     const struct node_set voters = set_minus(all, self->by_status[VOTER_STATUS_NON_VOTER]);
     return set_is_empty(voters) ? all : voters;
 }
@@ -88,7 +89,7 @@ bool voters_satisfy(const struct voters *self, uint8_t node, struct node_set vot
     return is_majority_of(voters_counted_by(self, node, votes), votes);
 }
 
-/* Do all links within the group work, and is it a majority for each proposer in it? */
+/* Returns true if the group is fully connected and is a majority for each proposer in it. */
 static bool is_viable_quorum(const struct voters *self, struct node_set group,
                              struct node_set proposers, const struct node_set blocked[]) {
     for (uint8_t i = 0; i < self->nodes; i++) {
@@ -110,7 +111,7 @@ bool voters_can_elect(const struct voters *self, struct node_set running,
     if (!is_majority_of(voters, running))
         return false;
 
-    /* This visits every subset of the awake nodes, all of them first. */
+    /* Visit every subset of the running nodes, starting with the full set. */
     for (struct node_set group = running; !set_is_empty(group);
          group.bits = (uint16_t)((group.bits - 1) & running.bits)) {
         if (is_majority_of(voters, group) && !set_is_empty(set_intersect(group, electable)) &&
@@ -134,7 +135,7 @@ void voters_set_kinds(struct voters *self, const struct kinds *kinds) {
         voters_set_role(self, node, kind_names[kinds_of_node(kinds, node)]);
 }
 
-/* Returns the standing of a node of this kind whose role says nothing about it. */
+/* Returns the status of a node of this kind whose role does not determine one. */
 static enum voter_status default_status(enum kind kind) {
     return kind == KIND_PROXY ? VOTER_STATUS_NON_VOTER
                               : voter_status_from_role(VOTER_STATUS_FULL, kind_names[kind]);
@@ -163,7 +164,7 @@ static struct node_set holders_of(const struct voters *self, struct node_set lis
     return found;
 }
 
-/* Makes the view that most nodes have the list that counts.  In a tie the present one stays. */
+/* On a tie, the current list stays. */
 static void adopt_most_common_view(struct voters *self) {
     int most = set_is_empty(self->list) ? 0 : set_count(holders_of(self, self->list));
     for (uint8_t i = 0; i < self->nodes; i++) {
@@ -197,7 +198,7 @@ void voters_try_adopt(struct voters *self, uint8_t node, struct node_set support
 
     const struct node_set sharers =
         set_union(holders_of(self, list), set_intersect(supporters, holders_of(self, SET_EMPTY)));
-    /* A node in joint consensus elects nobody without the new voters, either. */
+    /* A node in joint consensus cannot elect a leader without the new voters either. */
     struct node_set bound = sharers;
     for (uint8_t i = 0; i < self->nodes; i++) {
         if (set_equal(self->view[i].next, list))

@@ -1,4 +1,4 @@
-/* The timers of an exploration, and the local states it may start from.
+/* Derives the timers of the model and enumerates its initial states.
  *
  * Time passes in ticks.  A tick is one unit, or five if clocks drift by rho = 1/5.  N is the number
  * of nodes, d the delay of a hop, R the longest round of the ring, H the interval of heartbeats and
@@ -27,17 +27,17 @@ enum {
 const char *const bound_names[] = { BOUNDS(X) };
 #undef X
 
-/* value * times / over, rounded up. */
+/* Returns value * numerator / denominator, rounded up. */
 static int64_t scale(int64_t value, int64_t numerator, int64_t denominator) {
     return (value * numerator + denominator - 1) / denominator;
 }
 
-/* Like timers_derive(), but in units, and the smallest whole numbers that satisfy every
- * inequality: each extra unit multiplies the states.
+/* Like timers_derive(), but in units, and with the smallest integers that satisfy every inequality:
+ * each extra unit multiplies the number of states.
  *
- * A heartbeat must not reach a node in the very tick in which that node gives up on the last of the
- * dead: it could take the older one's place for ever.  Where hops take time, N*d prevents that.
- * With d = 0, H must be longer than R, unless all but one may be dead (then no node waits all R).
+ * A heartbeat must not reach a node in the tick in which its last hop to a down node times out, or
+ * it could replace the older heartbeat forever.  If hops take time, N*d prevents that.  With d = 0,
+ * H must exceed R, unless all nodes but one may be down (then no node waits all of R).
  */
 static struct timers derive(const struct explore_config *config, int64_t tick) {
     const struct explore_ticks *ticks = &config->ticks;
@@ -50,9 +50,9 @@ static struct timers derive(const struct explore_config *config, int64_t tick) {
         .pre_vote_interval_us = ticks->pre_vote_interval * tick,
         .drift_ppm = config->has_drift ? DRIFT_PPM : 0,
     };
-    /* Rates of clocks, in millionths.  Timers run on the nodes' clocks: a real time is scaled by
-     * `fast` to make a timer that lasts at least so long, and a timer by 1/`slow` to get the
-     * longest real time that it may take. */
+    /* Clock rates in ppm.  Timers run on the nodes' clocks: scaling a real time by `fast` gives a
+     * timer that lasts at least that long, and scaling a timer by 1/`slow` gives its longest real
+     * duration. */
     const int64_t exact = PPM_PER_ONE, fast = exact + timers.drift_ppm,
                   slow = exact - timers.drift_ppm;
     /* A round must succeed although it waits a timeout for each of `unreachable` nodes. */
@@ -122,27 +122,29 @@ bool explore_configure(struct explore_config *self, int64_t unit_us) {
 
     self->is_safe_config = self->elect.policy != QUORUM_NONE && self->elect.broken.bits == 0 &&
                            timers_satisfy(timers, INEQUALITY_VOTE_COVERS_LEASE);
-    /* A revived node's wait to join the active list, and the membership delay, are packed too. */
+    /* The join delay of a revived node and the membership delay must also fit into a packed
+     * state. */
     longest_us = time_max(
         longest_us, time_max(timers_join_delay_us(timers), timers_membership_delay_us(timers)));
     return self->ticks.hop <= DELAY_TICKS_MAX && longest_us <= UNITS_MAX * unit_us;
 }
 
-/* ---- start states ----
+/* ---- initial states ----
  *
- * Normally there is one: all nodes start at once with empty storage.  With `has_drift` there is one
- * for each assignment of fast and slow clocks.  With `has_arbitrary_start`, each node is also in
- * any local state: it has never voted, is bound to any node for any time, or is a candidate.  None
- * holds a lease, as that rests on the votes of others.  The index of a start state is a mixed-radix
- * number. */
+ * Normally there is one: all nodes start together with empty storage.  With drift there is one per
+ * assignment of fast and slow clocks.  With has_arbitrary_start, each node is also in any local
+ * state: it has never voted, is bound by a vote for any node for any time, or is a candidate.  No
+ * node holds a lease, since a lease depends on the votes of others.  The index of an initial state
+ * is a mixed-radix number.
+ */
 
 struct local_states {
     uint64_t voted, all; /* local states of a follower that has voted; all local states */
 };
 
-/* Counts the local states of one node.  Two have never voted: with or without a recent pre-vote.
- * A candidate has two ages, START_TERMS terms and any rest of its vote.  A follower that has
- * voted has as many states for each node that it may have voted for. */
+/* Counts the local states of one node.  Two have never voted: with or without a recent pre-vote.  A
+ * candidate has two ages, START_TERMS terms and any remaining vote time.  A follower has as many
+ * states for each node that it may have voted for. */
 static struct local_states count_choices(const struct explore_config *config) {
     const uint64_t vote_ends =
         (uint64_t)(config->elect.timers.vote_timeout_us / config->unit_us) + 1;
@@ -185,15 +187,15 @@ void explore_set_arbitrary_state(const struct explore_config *config, uint64_t *
     choice -= is_candidate ? 2 + choices.voted : 2;
     const bool odd = pop_digit(&choice, 2) == 1;
     elect->hard_state.term = (uint32_t)pop_digit(&choice, START_TERMS) + 1;
-    /* What is left of `choice` after this is the rest of its vote, in units. */
+    /* The rest of `choice` is then the remaining vote time, in units. */
     elect->hard_state.voted_for =
         is_candidate ? elect->id : (uint8_t)pop_digit(&choice, config->elect.nodes);
     elect->vote_until_us = (int64_t)choice * config->unit_us;
-    if (is_candidate) { /* just now, or so long ago that it is about to give up */
+    if (is_candidate) { /* either new or about to time out */
         elect->role = ROLE_CANDIDATE;
         elect->candidate_since_us = odd ? config->unit_us - config->elect.timers.lease_us : 0;
         elect->next_heartbeat_us = 0;
-    } else if (odd) { /* it has just stood for election */
+    } else if (odd) { /* it has just sent a pre-vote */
         elect->last_pre_vote_us = 0;
     }
 }

@@ -1,5 +1,5 @@
-/* What can happen next in a state of the model checker, and what it does to the state.  Names in
- * `backticks` are reductions: see reduce.c. */
+/* The next-state relation of the built-in election.  Names in `backticks` are reductions: see
+ * reduce.c. */
 #include "harness/model_checker/moves.h"
 
 #include <stddef.h>
@@ -25,7 +25,7 @@
 #include "core/trace/command.h"
 #include "core/trace/event.h"
 
-/* ==== Listing the moves. */
+/* ---- listing moves ---- */
 
 struct moves {
     const struct explore_state *state;
@@ -33,14 +33,13 @@ struct moves {
     int count;
 };
 
-/* Appends a move to the list. */
 static void add(struct moves *moves, enum move_kind kind, uint8_t a, uint8_t b) {
     REQUIRE(moves->count < MOVES_MAX);
     moves->out[moves->count++] = (struct move){ (uint8_t)kind, a, b };
 }
 
-/* Can the flight at this index be delivered now?  Flights are sorted by link, and only the first
- * of a link can arrive.  Any late one can, but of equal ones one will do. */
+/* Returns true if flight `at` can be delivered now.  Flights are sorted by link, and only the first
+ * on a link can arrive.  Any late message can, but only the first of equal ones is listed. */
 static bool can_arrive(const struct explore_state *self, int at) {
     const struct flight *flight = &self->flight[at];
     if (self->node[flight->to].status != EXPLORE_NODE_UP)
@@ -54,21 +53,20 @@ static bool can_arrive(const struct explore_state *self, int at) {
     return !before->is_late || reduce_flight_key(self, before) != reduce_flight_key(self, flight);
 }
 
-/* Adds the delivery of the flight at this index, and each fault that may hit it.  The fate of a
- * message is chosen when it could arrive: choosing earlier makes no difference. */
+/* Adds the delivery of flight `at` and each fault that can affect it.  Faults are chosen at
+ * delivery time, since choosing earlier makes no difference. */
 static void add_message_moves(struct moves *moves, uint8_t at) {
     const struct explore_state *self = moves->state;
     const struct flight *flight = &self->flight[at];
     const struct message *message = &flight->message;
-    /* This is true of direct messages, too; but no node waits for those, so the test below
-     * fails. */
+    /* Also true for direct messages, but no node waits for those, so the test below fails. */
     const bool needs_ack = message->kind != MESSAGE_ACKNOWLEDGEMENT;
     const bool may_lose = self->faults_left[BOUND_LOSSES] > 0,
                may_delay = self->faults_left[BOUND_LATE] > 0;
     add(moves, MOVE_DELIVER, at, 0);
 
-    /* An acknowledgement that is taken at once is never in flight, so its fate is chosen here.
-     * Over a cut link it is lost anyway. */
+    /* An acknowledgement that is delivered immediately is never in flight, so its faults are chosen
+     * here.  On a cut link it is lost anyway. */
     if (needs_ack && (may_lose || may_delay) &&
         !set_has(self->blocked[flight->to], message->from) &&
         reduce_ack_ends_wait(self, message->from, message)) {
@@ -78,9 +76,9 @@ static void add_message_moves(struct moves *moves, uint8_t at) {
             add(moves, MOVE_DELIVER_LATE_ACK, at, 0);
     }
 
-    /* A late message suffers no second fault. */
+    /* A late message gets no second fault. */
     if (flight->is_late)
-        return; /* held back for ever is as good as lost */
+        return; /* an unbounded delay subsumes a loss */
     if (may_lose)
         add(moves, MOVE_LOSE, at, 0);
     if (may_delay)
@@ -89,9 +87,9 @@ static void add_message_moves(struct moves *moves, uint8_t at) {
         add(moves, MOVE_DUPLICATE, at, 0);
 }
 
-/* Adds the one-way cuts of links.  due: something must happen before time passes.
- * `idle cuts`: within a tick, a link is cut only when that loses a message, or the
- * acknowledgement of one.  An earlier cut has the same effect then, or none until time passes. */
+/* Adds the one-way link cuts.  `due` means that an event must happen before time advances.  `idle
+ * cuts`: within a tick, a link is cut only if that drops a message or its acknowledgement.  An
+ * earlier cut has the same effect then, or none until time advances. */
 static void add_cuts(struct moves *moves, bool due) {
     const struct explore_state *self = moves->state;
     const uint8_t nodes = self->config->elect.nodes;
@@ -116,8 +114,7 @@ static void add_cuts(struct moves *moves, bool due) {
     }
 }
 
-/* Adds the faults of nodes and links that the bounds still allow, and the repairs, which cost
- * nothing.  due: something must happen before time passes. */
+/* Adds the node and link faults that the budget allows, and the repairs, which are free. */
 static void add_faults(struct moves *moves, bool due) {
     const struct explore_state *self = moves->state;
     const uint8_t nodes = self->config->elect.nodes, *left = self->faults_left;
@@ -149,7 +146,7 @@ static void add_faults(struct moves *moves, bool due) {
         add(moves, MOVE_HEAL, 0, 0);
     /* A partition begins only while no link is cut; one move heals all links. */
     if (!cut && left[BOUND_PARTITIONS] > 0) {
-        /* every group with node 0, except the whole ring */
+        /* Every group that contains node 0, except the whole ring. */
         for (uint8_t group = 1; group < set_all(nodes).bits; group += 2)
             add(moves, MOVE_PARTITION, group, 0);
     }
@@ -158,8 +155,8 @@ static void add_faults(struct moves *moves, bool due) {
         add_cuts(moves, due);
 }
 
-/* How many ticks the next passing of time takes: one, or with `time jump` all until something is
- * due, if no fault can begin or end meanwhile.  At most 100, so that it fits into a move. */
+/* Returns the number of ticks to advance: one, or with `time jump` all ticks until the next event,
+ * if no fault can begin or end meanwhile.  At most 100, to fit into a move. */
 static uint8_t ticks_to_pass(const struct explore_state *self) {
     const struct elect_config *config = &self->config->elect;
     const int64_t tick_us = self->config->tick_us;
@@ -168,7 +165,8 @@ static uint8_t ticks_to_pass(const struct explore_state *self) {
     if (!faults_are_spent(self))
         return 1;
 
-    /* Only a whole, awake ring jumps: a revival, resumption or healing could come in any tick. */
+    /* Jump only if all nodes are up and connected: a revive, resume or heal could come in any
+     * tick. */
     int64_t next_us = self->now_us + 100 * tick_us;
     for (uint8_t i = 0; i < config->nodes; i++) {
         const struct explore_node *node = &self->node[i];
@@ -187,7 +185,7 @@ static uint8_t ticks_to_pass(const struct explore_state *self) {
 int explore_enabled_moves(const struct explore_state *self, struct move out[MOVES_MAX]) {
     const struct elect_config *config = &self->config->elect;
     struct moves moves = { .state = self, .out = out };
-    bool late = false, due = false; /* due: something must happen before time passes */
+    bool late = false, due = false; /* due: an event must happen before time advances */
     for (uint8_t i = 0; i < self->flight_count; i++) {
         if (!can_arrive(self, i))
             continue;
@@ -214,7 +212,7 @@ int explore_enabled_moves(const struct explore_state *self, struct move out[MOVE
         due = true;
     }
 
-    /* Time that passes while a message is held back counts as a fault, for L1 (recovery). */
+    /* For the recovery check, advancing time while a message is delayed counts as a fault. */
     if (!due)
         add(&moves, late ? MOVE_TICK_LATE : MOVE_TICK, ticks_to_pass(self), 0);
     if (!due || !self->config->faults_between_ticks)
@@ -222,15 +220,14 @@ int explore_enabled_moves(const struct explore_state *self, struct move out[MOVE
     return due ? partial_order_reduce(self, out, moves.count) : moves.count;
 }
 
-/* ==== Making a move. */
+/* ---- applying a move ---- */
 
-/* The context of one move while it is being made. */
 struct move_context {
     struct explore_state *state;
     struct move_log *log;
     struct membership membership;
     uint32_t cause_id;   /* of the message that is being handled */
-    enum move_kind kind; /* decides what becomes of an acknowledgement */
+    enum move_kind kind; /* determines whether an acknowledgement is lost or delayed */
 };
 
 /* Appends an event to the log of the move, for the caller to fill in. */
@@ -241,8 +238,7 @@ static struct event *next_event(const struct move_context *context) {
 
 /* ---- messages ---- */
 
-/* Logs that a message is sent.  No judge needs that, so only a complete log has it.  copy_of is
- * the id of the message that it duplicates, or 0. */
+/* Logs a send if all events are logged.  copy_of is the id of the duplicated message, or 0. */
 static void log_send(const struct move_context *context, const struct flight *flight,
                      uint32_t copy_of) {
     if (!context->log->logs_all)
@@ -255,7 +251,6 @@ static void log_send(const struct move_context *context, const struct flight *fl
     event->copy_of = copy_of;
 }
 
-/* Logs that a message arrives, if the log is to be complete. */
 static void log_deliver(const struct move_context *context, const struct flight *flight) {
     if (!context->log->logs_all)
         return;
@@ -263,7 +258,6 @@ static void log_deliver(const struct move_context *context, const struct flight 
                        (struct envelope){ flight->id, flight->to });
 }
 
-/* Logs that a message is lost, if the log is to be complete. */
 static void log_drop(const struct move_context *context, const struct flight *flight,
                      enum drop_reason reason) {
     if (!context->log->logs_all)
@@ -274,8 +268,7 @@ static void log_drop(const struct move_context *context, const struct flight *fl
                     (struct envelope){ flight->id, flight->to }, flight->to, reason);
 }
 
-/* Puts a message in flight at this index.  If there is no space, the state is marked as
- * unusable. */
+/* Inserts a flight at index `at`, or sets `overflow` if there is no space. */
 static void insert_flight(struct explore_state *self, int at, const struct flight *flight) {
     if (self->flight_count == FLIGHTS_MAX) {
         self->overflow = true;
@@ -294,13 +287,13 @@ static void remove_flight(struct explore_state *self, int at) {
         self->flight[i] = self->flight[i + 1];
 }
 
-/* Drops the messages to `to` that can no longer arrive.  With DROP_DOWN the node has died: that
- * hits all but those held back, and `from` is ignored.  Else the link from `from` was cut. */
+/* Drops messages to `to`.  With DROP_DOWN, drops all but the late ones and ignores `from`.
+ * Otherwise the link from `from` was cut. */
 static void drop_flights(const struct move_context *context, uint8_t from, uint8_t to,
                          enum drop_reason reason) {
     for (int i = 0; i < context->state->flight_count; i++) {
         const struct flight *flight = &context->state->flight[i];
-        /* For a cut link this includes the messages that are held back. */
+        /* A cut also drops late messages. */
         const bool hit = reason == DROP_DOWN ? !flight->is_late : flight->message.from == from;
         if (flight->to != to || !hit)
             continue;
@@ -309,20 +302,20 @@ static void drop_flights(const struct move_context *context, uint8_t from, uint8
     }
 }
 
-/* Delivers an acknowledgement at once if a reduction allows that.  Returns whether it did. */
+/* Delivers an acknowledgement immediately if a reduction allows it.  Returns true if it did. */
 static bool try_deliver_ack(const struct move_context *context, const struct flight *ack) {
     if (ack->is_late || !reduce_ack_is_immediate(context->state, ack->to, &ack->message))
         return false;
     log_deliver(context, ack);
-    /* This only ends the wait for that hop.  Unlike a whole step, it serves no timer. */
+    /* This only completes the pending hop.  Unlike a full step, it fires no timer. */
     elect_handle_ack(&context->state->node[ack->to].elect, &context->state->config->elect.timers,
                      &ack->message, local_us(context->state, ack->to));
     return true;
 }
 
-/* Sends a message.  It is dropped if its link is cut, its receiver is dead or has a full
- * channel, or the move is one that loses the acknowledgement.  Else it goes in flight, unless it
- * is an acknowledgement that can be taken at once. */
+/* Sends a message.  It is dropped if its link is cut, its receiver is down or has a full queue, or
+ * the move loses the acknowledgement.  Otherwise it is put in flight, unless it is an
+ * acknowledgement that can be delivered immediately. */
 static void send(const struct move_context *context, uint8_t from, uint8_t to,
                  const struct message *message) {
     struct explore_state *state = context->state;
@@ -351,12 +344,12 @@ static void send(const struct move_context *context, uint8_t from, uint8_t to,
 
 /* ---- steps of a node ---- */
 
-/* The node, which must lead, tests its lease and prepares a write to the shared resource.  count
+/* Makes the leader `node` check its lease and prepare a write to the shared resource.  `count`
  * numbers its writes in this term; a state has at most two. */
 static struct leader_write begin_leader_write(const struct move_context *context, uint8_t node,
                                               uint32_t count) {
     const struct explore_state *state = context->state;
-    /* A fresh schedule makes a write due at once, so the step fails only if the node does not
+    /* A new schedule makes a write due immediately, so the step fails only if the node does not
      * lead. */
     struct write_schedule write_schedule;
     struct leader_write write;
@@ -368,7 +361,7 @@ static struct leader_write begin_leader_write(const struct move_context *context
     return write;
 }
 
-/* The write reaches the shared resource, whose fence refuses terms below the highest it has
+/* Applies the write to the shared resource, whose fence rejects terms below the highest it has
  * seen. */
 static void finish_leader_write(const struct move_context *context, struct leader_write write) {
     const bool accepted = fence_accepts(&context->state->fence, write.term);
@@ -376,7 +369,7 @@ static void finish_leader_write(const struct move_context *context, struct leade
                      context->state->fence.highest_token);
 }
 
-/* Are these two hops or copies of one message?  The votes that it has gathered do not count. */
+/* Returns true for two hops or copies of the same message, ignoring the collected votes. */
 static bool is_same_message(const struct message *a, const struct message *b) {
     return a->kind == b->kind && a->origin == b->origin && a->term == b->term &&
            a->sent_us == b->sent_us;
@@ -400,8 +393,8 @@ bool explore_forges_heartbeat(const struct effects *effects, uint8_t node,
     return false;
 }
 
-/* Gives one input to the node's real election code and carries out the effects: sends its
- * messages and logs its events.  `message` is for INPUT_MESSAGE, else NULL. */
+/* Passes one input to the node's real election code, sends its messages and logs its events.
+ * `message` is NULL except for INPUT_MESSAGE. */
 static void step(const struct move_context *context, uint8_t node, enum input_kind kind,
                  const struct message *message) {
     struct explore_state *state = context->state;
@@ -417,7 +410,7 @@ static void step(const struct move_context *context, uint8_t node, enum input_ki
         input.message = *message;
 
     elect_step(elect, &state->config->elect, &input, &effects);
-    /* A forged heartbeat is reported as a violation of S6 (known leader). */
+    /* A forged heartbeat is reported as a violation of known leader. */
     context->log->has_forged_heartbeat |=
         explore_forges_heartbeat(&effects, node, message, pending, waiting);
 
@@ -429,18 +422,18 @@ static void step(const struct move_context *context, uint8_t node, enum input_ki
             continue;
         }
 
-        /* The judges of safety need only these effects.  Storing needs no work here: a kill
-         * leaves elect.hard_state as it is. */
+        /* The invariants need only these effects.  Persisting is a no-op, because a kill preserves
+         * elect.hard_state. */
         const bool checked = effect->kind == EFFECT_ROLE || effect->kind == EFFECT_VOTE ||
                              effect->kind == EFFECT_LEASE || effect->kind == EFFECT_FOLLOW ||
                              effect->kind == EFFECT_RELEASE;
         if (effect->kind == EFFECT_PERSIST || !(checked || context->log->logs_all))
             continue;
 
-        /* The event carries the version of the active list, and, for a drop, the message's id.
-         * A hop of its own that the node gives up gets the id 0. */
+        /* The event carries the version of the active list and, for a drop, the message's id.  An
+         * abandoned hop of the node itself gets id 0. */
         const bool uses_active_list = state->config->elect.policy == QUORUM_ACTIVE;
-        const bool is_own_hop = effect->message.from == node; /* a replay finds the ids of these */
+        const bool is_own_hop = effect->message.from == node; /* a replay recovers these ids */
         (void)make_event_effect(next_event(context), state->now_us, effect, node,
                                 &state->node[node].clock,
                                 uses_active_list ? state->active.version : 0,
@@ -453,12 +446,12 @@ static void step(const struct move_context *context, uint8_t node, enum input_ki
         leased = true;
     }
 
-    /* A leader writes at once, but after its step: alone on a ring it may be granted two terms. */
+    /* A leader writes right after its step, not within it: alone on a ring it may be granted two
+     * terms. */
     if (leased)
         finish_leader_write(context, begin_leader_write(context, node, 1));
 }
 
-/* Hands the flight at this index to its receiver. */
 static void deliver(struct move_context *context, int at) {
     const struct flight flight = context->state->flight[at];
     remove_flight(context->state, at);
@@ -473,15 +466,15 @@ static void start_node(const struct move_context *context, uint8_t node, bool re
     struct explore_node *self = &context->state->node[node];
     const struct hard_state blank = { .term = 0, .voted_for = NODE_NONE };
     struct effects effects;
-    /* Hop numbers go on from the last life, so that an old acknowledgement matches nothing.  The
-     * effects are ignored: at most they store what is in self->elect already. */
+    /* Hop numbers continue from the previous incarnation, so that old acknowledgements match
+     * nothing.  The effects can be ignored: they only persist what self->elect already holds. */
     elect_start(&self->elect, &context->state->config->elect, node,
                 revived ? self->elect.hard_state : blank, self->elect.last_hop,
                 self->clock.local_us, &effects);
     self->status = EXPLORE_NODE_UP;
 }
 
-/* Makes all the changes to the active list that are due; logs the list at least once. */
+/* Applies all due changes to the active list, and logs the list at least once. */
 static void update_active_list(const struct move_context *context) {
     struct explore_state *state = context->state;
     bool changed = false;
@@ -493,9 +486,8 @@ static void update_active_list(const struct move_context *context) {
 
 /* ---- faults ---- */
 
-/* Kills, revives, pauses or resumes the node `at`, or makes it resign, as the kind of the move
- * says.  A write that a pause has held up reaches the resource when the node resumes; a kill loses
- * it. */
+/* Kills, revives, pauses or resumes node `at`, or makes it resign.  A write delayed by a pause
+ * reaches the resource on resume, and is lost on a kill. */
 static void apply_node_fault(const struct move_context *context, uint8_t at) {
     static const enum command_kind commands[MOVE_COUNT] = {
         [MOVE_KILL] = COMMAND_KILL,     [MOVE_REVIVE] = COMMAND_REVIVE,
@@ -505,7 +497,7 @@ static void apply_node_fault(const struct move_context *context, uint8_t at) {
     struct explore_state *state = context->state;
     struct explore_node *node = &state->node[at];
     const bool uses_active_list = state->config->elect.policy == QUORUM_ACTIVE;
-    /* Every fault here ends a held write, except the pause that begins one. */
+    /* Every fault here clears a pending write, except the pause that creates one. */
     const bool held_write = node->has_pending_write;
     node->has_pending_write = context->kind == MOVE_PAUSE_BEFORE_WRITE;
 
@@ -516,8 +508,9 @@ static void apply_node_fault(const struct move_context *context, uint8_t at) {
     }
 
     if (context->kind == MOVE_KILL) {
-        /* A dead node is kept as a follower that waits for no hop.  The active list queues its
-         * removal, or on a revival its joining; update_active_list() makes what is due of that. */
+        /* A down node is stored as a follower with no pending hops.  The active list queues its
+         * removal, or its join on a revive; update_active_list() applies the changes that are
+         * due. */
         node->status = EXPLORE_NODE_DOWN;
         node->elect.pending_hop_count = 0;
         node->elect.role = ROLE_FOLLOWER;
@@ -541,12 +534,12 @@ static void apply_node_fault(const struct move_context *context, uint8_t at) {
         if (context->log->logs_all)
             make_event(next_event(context), state->now_us, EVENT_RESUME, at);
         node->status = EXPLORE_NODE_UP;
-        /* Write 1 was made when the lease was granted; the one that was held up is write 2. */
+        /* Write 1 was made when the lease was granted, so the delayed write is number 2. */
         const struct leader_write write = { .node = at, .term = node->write_term, .count = 2 };
         if (held_write)
             finish_leader_write(context, write);
     } else {
-        /* What is left are the two kinds of pause. */
+        /* The two kinds of pause. */
         node->write_term = node->has_pending_write ? begin_leader_write(context, at, 2).term : 0;
         if (context->log->logs_all)
             make_event(next_event(context), state->now_us, EVENT_PAUSE, at);
@@ -594,10 +587,9 @@ static void apply_link_fault(const struct move_context *context, struct move mov
     }
 }
 
-/* ---- the whole move ---- */
+/* ---- dispatch ---- */
 
-/* Advances the cluster's time and each node's clock, and shortens what messages may still
- * travel. */
+/* Advances the cluster time and each node's clock, and counts down the messages in flight. */
 static void pass_time(struct explore_state *self, int ticks) {
     self->now_us += ticks * self->config->tick_us;
     for (uint8_t i = 0; i < self->config->elect.nodes; i++) {
@@ -612,9 +604,8 @@ static void pass_time(struct explore_state *self, int ticks) {
     }
 }
 
-/* Delivers the messages in flight whose arrival need not be a move of its own.  The move may
- * have spent the last fault or ended the wait for an overdue hop; then reductions apply to
- * messages that were sent earlier. */
+/* Delivers the messages in flight that need no move of their own.  The move may have used the last
+ * fault or completed an overdue hop, which enables reductions for earlier messages. */
 static void deliver_reducible_messages(struct move_context *context) {
     struct explore_state *state = context->state;
     context->kind = MOVE_DELIVER; /* only the move itself may lose an acknowledgement */
@@ -627,8 +618,7 @@ static void deliver_reducible_messages(struct move_context *context) {
             deliver(context, i--);
     }
 
-    /* While a fault may still strike a message on its way, acknowledgements that are in flight stay
-     * so. */
+    /* While a fault can still affect messages in flight, acknowledgements stay in flight. */
     if (possible_mid_tick_faults(state) != 0)
         return;
 
@@ -640,7 +630,7 @@ static void deliver_reducible_messages(struct move_context *context) {
 }
 
 void explore_apply(struct explore_state *self, struct move move, struct move_log *log) {
-    /* the bound that a move uses up, plus one */
+    /* The bound that each move counts against, plus one. */
     static const uint8_t costs[MOVE_COUNT] = {
         [MOVE_KILL] = 1 + BOUND_KILLS,
         [MOVE_PAUSE] = 1 + BOUND_PAUSES,
@@ -656,7 +646,7 @@ void explore_apply(struct explore_state *self, struct move move, struct move_log
     };
     const struct elect_config *config = &self->config->elect;
     struct move_context context = { .state = self, .log = log, .kind = (enum move_kind)move.kind };
-    /* What nodes are told of the membership; under other policies it is all nodes, for ever. */
+    /* Under other policies the membership is always all nodes. */
     if (config->policy == QUORUM_ACTIVE)
         context.membership = membership_snapshot(&self->active);
     else
@@ -719,7 +709,6 @@ void explore_initial_state(struct explore_state *self, const struct explore_conf
     const struct move_context context = { .state = self, .log = log };
     memset(self, 0, sizeof *self);
     self->config = config;
-    /* No lease has been granted yet, and all faults are left. */
     self->grants.highest_node = NODE_NONE;
     memcpy(self->faults_left, config->bound, sizeof self->faults_left);
     membership_init(&self->active, elect->nodes, &elect->timers, elect->broken);
@@ -734,7 +723,7 @@ void explore_initial_state(struct explore_state *self, const struct explore_conf
         struct explore_node *node = &self->node[i];
         start_node(&context, i, false);
 
-        /* the first tick is empty, so that faults can come before the first election */
+        /* Leave the first tick empty, so that faults can precede the first election. */
         if (config->faults_between_ticks)
             node->elect.vote_until_us += config->unit_us;
         if (config->has_arbitrary_start)

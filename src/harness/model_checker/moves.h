@@ -1,4 +1,5 @@
-/* The moves of the built-in election: what can happen next in a state, and making it happen. */
+/* The moves (state transitions) of the built-in election: listing the enabled moves and applying
+ * them. */
 #pragma once
 
 #include <stdbool.h>
@@ -15,9 +16,9 @@ enum move_kind {
     MOVE_TIMER,
     MOVE_UPDATE_MEMBERS, /* the active list changes */
     MOVE_TICK,
-    /* The rest count as faults: L1 (recovery) judges how the ring goes on without them. */
+    /* The rest count as faults, which the recovery check excludes. */
     MOVE_FIRST_FAULT,
-    MOVE_TICK_LATE = MOVE_FIRST_FAULT, /* time passes although a message is held back */
+    MOVE_TICK_LATE = MOVE_FIRST_FAULT, /* time advances while a message is delayed */
     MOVE_DELIVER_LOST_ACK,
     MOVE_DELIVER_LATE_ACK,
     MOVE_LOSE,
@@ -26,7 +27,7 @@ enum move_kind {
     MOVE_KILL,
     MOVE_REVIVE,
     MOVE_PAUSE,
-    MOVE_PAUSE_BEFORE_WRITE, /* a leader freezes between the test of its lease and its write */
+    MOVE_PAUSE_BEFORE_WRITE, /* a leader pauses between its lease check and its write */
     MOVE_RESUME,
     MOVE_RESIGN,
     MOVE_PARTITION,
@@ -41,32 +42,32 @@ struct move {
     uint8_t b;    /* MOVE_CUT: the receiver */
 };
 
-/* What happened during a move. */
+/* The events of one move. */
 struct move_log {
-    bool logs_all; /* set by the caller: log every event, not only those that are judged */
+    bool logs_all; /* set by the caller: log all events, not only those that invariants need */
     bool has_forged_heartbeat; /* see explore_forges_heartbeat() */
     int count;
     struct event event[MOVE_EVENTS_MAX];
 };
 
-/* The start state with this index, below explore_initial_state_count(). */
+/* Builds the initial state number `index`, which must be below explore_initial_state_count(). */
 void explore_initial_state(struct explore_state *self, const struct explore_config *config,
                            uint64_t index, struct move_log *log);
 
 /* Copies a state, but only the messages, nodes and waiting hops that are in use. */
 void explore_copy(struct explore_state *to, const struct explore_state *from);
 
-/* Lists the moves of a normalized state, in the same order as for its packed form.  Returns
+/* Lists the enabled moves of a normalized state, in the same order as for its packed form.  Returns
  * their number. */
 int explore_enabled_moves(const struct explore_state *self, struct move out[MOVES_MAX]);
 
-/* Makes a move that explore_enabled_moves() has listed, and overwrites the log.  reduce_normalize()
- * must follow.  It charges the move to its bound on faults. */
+/* Applies a move listed by explore_enabled_moves(), charges it to the fault budget, and overwrites
+ * the log.  The caller must call reduce_normalize() next. */
 void explore_apply(struct explore_state *self, struct move move, struct move_log *log);
 
-/* Does a step forward a heartbeat that is neither the message it took (or NULL) nor one of the
- * `count` that were waiting?  S6 (known leader) is judged by the heartbeats that exist, so none
- * may come from nowhere. */
+/* Returns true if a step forwards a heartbeat that is neither `received` (may be NULL) nor one of
+ * the `count` pending hops.  The known-leader invariant is checked against the existing heartbeats,
+ * so a node must not invent any. */
 bool explore_forges_heartbeat(const struct effects *effects, uint8_t node,
                               const struct message *received, const struct pending_hop *pending,
                               int count);

@@ -1,17 +1,17 @@
-/* A state as a few dozen canonical bytes.
+/* Packs a state into a few dozen canonical bytes.
  *
- * Two states of one config with equal bytes behave alike.  They may differ in the time of day, hop
- * numbers, message ids and the absolute value of terms:
- *   - times are relative to now, and cut off where they no longer matter;
- *   - terms are relative to the lowest one left anywhere (reduction `relative terms`), so the bound
- *     on terms limits how far apart they get;
- *   - a hop number becomes the hop's place in its sender's list;
- *   - a heartbeat that can no longer grant anything loses its votes and its age;
- *   - the time of a node's last pre-vote becomes how long it still waits.
+ * Two states of one config with equal bytes are equivalent.  They may differ in absolute time, hop
+ * numbers, message ids and absolute terms:
+ *  - times are relative to now, and clamped where they no longer matter;
+ *  - terms are relative to the lowest one in the state (reduction `relative terms`), so the term
+ *    bound limits their spread;
+ *  - a hop number becomes the hop's position in its sender's list;
+ *  - a heartbeat that can no longer grant a lease loses its votes and its age;
+ *  - the time of a node's last pre-vote becomes its remaining wait.
  *
- * Times are counted in units of EXPLORE_UNIT_US, in a byte each; terms take four bits.  Each put_
- * function writes at `at` and returns the position behind that; its get_ function reads the same
- * fields in the same order.  A field that the config makes constant is left out.
+ * Times take one byte, in units of EXPLORE_UNIT_US; terms take four bits.  Each put_ function
+ * writes at `at` and returns the next position; its get_ function reads the same fields in the same
+ * order.  Fields that the config makes constant are omitted.
  */
 #include "harness/model_checker/pack.h"
 
@@ -32,42 +32,40 @@
 
 /* NIBBLE_NONE is "no node" in four bits.  UNPACK_AT_TICKS is the time of an unpacked state. */
 enum { NIBBLE_NONE = NODE_NONE & 15, UNPACK_AT_TICKS = 1000 };
-/* First byte of a node; life takes two bits, role the next two. */
+/* First byte of a node: the status takes two bits, the role the next two. */
 enum { ROLE_SHIFT = 2, FOLLOWS = 16, HOLDS_WRITE = 32, FAST_CLOCK = 64, HAS_PRE_VOTE = 128 };
-enum { RESIGNED = 128 }; /* with a node's answers */
+enum { RESIGNED = 128 }; /* in the byte with the set of replies */
 enum { JOINS = 128 };    /* in a change of the active list */
-enum { LATE = 128 };     /* instead of the ticks a message may still travel */
+enum { LATE = 128 };     /* in place of a message's remaining ticks */
 
-/* Can links be cut in this exploration? */
 static bool has_cuts(const struct explore_config *config) {
     return config->bound[BOUND_PARTITIONS] > 0 || config->bound[BOUND_CUTS] > 0;
 }
 
-/* Can a message stay in flight while time passes? */
+/* Returns true if a message can stay in flight while time advances. */
 static bool has_message_delay(const struct explore_config *config) {
     return config->ticks.hop > 0 || config->bound[BOUND_LATE] > 0;
 }
 
-/* For how long it matters that a heartbeat is overdue.  Rule 4 (a heartbeat returns) tells the
- * last heartbeat by when the next was due, so that time matters for as long as the last can
- * grant a lease. */
+/* Returns how long an overdue heartbeat time stays relevant.  Rule 4 (a heartbeat returns)
+ * identifies the last heartbeat by when the next was due, so that time matters while the last can
+ * still grant a lease. */
 static int64_t heartbeat_horizon_us(const struct elect_config *config) {
     return time_max(0, config->timers.lease_us - config->timers.heartbeat_us);
 }
 
 /* ---- packing ---- */
 
-/* The write position is passed by value, not kept here: bytes may alias anything, so the compiler
- * would reload all of this after each one. */
+/* The write position is passed by value instead of stored here: byte stores may alias anything, so
+ * the compiler would reload this struct after each one. */
 struct packer {
     const struct explore_state *state;
     const struct explore_config *config;
-    bool is_fence_relevant;   /* a write with a lower fencing token can still come */
+    bool is_fence_relevant;   /* a write with a lower fencing token is still possible */
     uint32_t lowest, highest; /* of all terms in the state */
     uint32_t shift;           /* subtracted from every term but 0 */
 };
 
-/* Widens the range of the state's terms to include this one. */
 static void include_term(struct packer *packer, uint32_t term) {
     if (term < packer->lowest)
         packer->lowest = term;
@@ -75,7 +73,7 @@ static void include_term(struct packer *packer, uint32_t term) {
         packer->highest = term;
 }
 
-/* Widens the range of terms by those in a message; only heartbeats and releases have any. */
+/* Only heartbeats and resignations carry terms. */
 static void include_message_terms(struct packer *packer, const struct message *message) {
     if (message->kind != MESSAGE_HEARTBEAT && message->kind != MESSAGE_RESIGNATION)
         return;
@@ -84,8 +82,8 @@ static void include_message_terms(struct packer *packer, const struct message *m
         include_term(packer, message->needed_term - 1); /* no node has that term yet */
 }
 
-/* Finds the lowest and highest term that still matter anywhere in the state, and the shift that
- * makes the lowest one 1.  The fence counts only while a write below it can still come. */
+/* Finds the lowest and highest relevant term in the state, and the shift that makes the lowest 1.
+ * The fence counts only while a write below it is still possible. */
 static void find_term_range(struct packer *packer) {
     const struct explore_state *state = packer->state;
     const int nodes = packer->config->elect.nodes;
@@ -114,7 +112,7 @@ static void find_term_range(struct packer *packer) {
         include_message_terms(packer, &state->flight[i].message);
     for (int i = 0; i < state->grants.count; i++)
         include_term(packer, state->grants.v[i].term);
-    /* The highest grant is kept apart from the list; without a node there is none. */
+    /* The highest grant is stored separately, and exists only if it has a node. */
     if (state->grants.highest_node != NODE_NONE)
         include_term(packer, state->grants.highest_term);
     /* The shift stops at 1, since 0 means "none". */
@@ -122,7 +120,7 @@ static void find_term_range(struct packer *packer) {
         packer->shift = packer->lowest - 1;
 }
 
-/* A term as it is packed: shifted, in four bits.  0 means "none" and stays 0. */
+/* Returns a term shifted into four bits.  0 means "none" and stays 0. */
 static unsigned term_of(const struct packer *packer, uint32_t term) {
     return term == 0 ? 0 : (term - packer->shift) & 15;
 }
@@ -132,7 +130,7 @@ static uint8_t *put(uint8_t *at, unsigned byte) {
     return at + 1;
 }
 
-/* Writes a time that is left, in units, of which it must be a whole number.  What is over is 0. */
+/* Writes a remaining time, which must be a whole number of units.  An expired time is 0. */
 static inline uint8_t *put_remaining(uint8_t *at, int64_t left_us) {
     if (left_us <= 0)
         return put(at, 0);
@@ -142,8 +140,8 @@ static inline uint8_t *put_remaining(uint8_t *at, int64_t left_us) {
     return put(at, units);
 }
 
-/* Writes the content of a message: of a release its term, of a pre-vote its votes, and of a
- * heartbeat its votes, its terms and how long it can still grant a lease. */
+/* Writes a message's content: the term of a resignation, the votes of a pre-vote, or the votes,
+ * terms and remaining lease time of a heartbeat. */
 static uint8_t *put_content(const struct packer *packer, uint8_t *at, const struct message *message,
                             struct message_digest digest) {
     if (message->kind == MESSAGE_RESIGNATION)
@@ -157,15 +155,15 @@ static uint8_t *put_content(const struct packer *packer, uint8_t *at, const stru
     return put(at, digest.lease_left);
 }
 
-/* Writes a node: flags, term, vote and its expiry; then, unless it is dead, the timers of its role
+/* Writes a node: flags, term, vote and its expiry; then, unless it is down, the timers of its role
  * and the hops that wait for an acknowledgement. */
 static uint8_t *put_node(const struct packer *packer, uint8_t *at,
                          const struct explore_node *node) {
     const struct elect_config *config = &packer->config->elect;
     const struct elect *elect = &node->elect;
-    /* A node's deadlines are on its own clock.  Unlike EXPLORE_NODE_UP, `up` includes a paused
-     * node, which keeps its timers.  `follows` has no effect once the node is free.  With drift a
-     * clock is either DRIFT_PPM fast or as much slow, so one bit tells which. */
+    /* A node's deadlines are on its own clock.  `up` includes a paused node, which keeps its
+     * timers.  `follows` has no effect once the vote has expired.  With drift a clock is either
+     * DRIFT_PPM fast or slow, so one bit suffices. */
     const int64_t now_us = node->clock.local_us;
     const bool up = node->status != EXPLORE_NODE_DOWN, is_free = elect_can_vote(elect, now_us);
     const bool has_pre_vote = up && elect->last_pre_vote_us != TIME_PAST;
@@ -180,10 +178,10 @@ static uint8_t *put_node(const struct packer *packer, uint8_t *at,
         return at;
 
     if (has_pre_vote) {
-        /* elect_pre_vote_deadline() is the later of the vote's end and the end of the
-         * interval after the last pre-vote, plus the node's own slot.  If a resignation from
-         * another node may end the vote early, the wait must not include the vote: longer_us, by
-         * which that outlasts the interval, is taken off. */
+        /* elect_pre_vote_deadline() is the later of the vote's expiry and the end of the pre-vote
+         * interval, plus the node's slot.  If another node's resignation may end the vote early,
+         * the wait must exclude the vote, so subtract longer_us, the time by which the vote
+         * outlasts the interval. */
         const bool releases = !is_free && elect->hard_state.voted_for != elect->id &&
                               packer->config->bound[BOUND_RESIGNS] > 0;
         const int64_t longer_us = releases ? elect->vote_until_us - elect->last_pre_vote_us -
@@ -227,13 +225,13 @@ static uint8_t *put_node(const struct packer *packer, uint8_t *at,
     return at;
 }
 
-/* Writes a message in flight: its kind, link and origin, which hop it is, its timing, and its
- * content unless it is an acknowledgement. */
+/* Writes a message in flight: its kind, link, origin, hop position and timing, and its content
+ * unless it is an acknowledgement. */
 static uint8_t *put_flight(const struct packer *packer, uint8_t *at, const struct flight *flight) {
     const struct message *message = &flight->message;
     const struct message_digest digest = reduce_flight_digest(packer->state, flight);
-    /* Two bits of kind and three for each end of the link; then three of origin and five of
-     * place. */
+    /* Two bits of kind and three for each end of the link; then three of origin and five of hop
+     * position. */
     at = put(at, (unsigned)message->kind << 6 | (unsigned)message->from << 3 | flight->to);
     at = put(at, (unsigned)message->origin << 5 | digest.position);
     if (has_message_delay(packer->config))
@@ -282,7 +280,7 @@ size_t pack_state(const struct explore_state *state, uint8_t out[PACK_BYTES_MAX]
         }
     }
 
-    /* grants are a set, so they are sorted */
+    /* Grants are a set, so sort them. */
     const struct grants *grants = &state->grants;
     at = put(at, grants->count);
     const uint8_t *first = at;
@@ -320,12 +318,12 @@ static unsigned get(struct unpacker *unpacker) {
     return *unpacker->at++;
 }
 
-/* The time at which what put_remaining() wrote is over. */
+/* Reads a time written by put_remaining() and returns it as a deadline. */
 static int64_t get_deadline(struct unpacker *unpacker) {
     return unpacker->now_us + (int64_t)get(unpacker) * EXPLORE_UNIT_US;
 }
 
-/* The node whose number is in the low four bits, or NODE_NONE. */
+/* Returns the node in the low four bits, or NODE_NONE. */
 static uint8_t node_of(unsigned byte) {
     return (byte & 15) == NIBBLE_NONE ? NODE_NONE : byte & 15;
 }
@@ -344,12 +342,11 @@ static void get_content(struct unpacker *unpacker, struct message *message) {
     const unsigned terms = get(unpacker);
     message->term = terms >> 4;
     message->needed_term = terms & 15;
-    /* What was packed is the time left until a lease's length after its sending. */
+    /* The packed value is the time remaining of a lease that starts when the heartbeat was sent. */
     message->sent_us = get_deadline(unpacker) - unpacker->config->elect.timers.lease_us;
 }
 
-/* Reads the node with the number `node_id`.  Times left become deadlines, and its waiting hops are
- * numbered from 1. */
+/* Reads a node.  Remaining times become deadlines, and its waiting hops are numbered from 1. */
 static void get_node(struct unpacker *unpacker, struct explore_node *node, uint8_t node_id) {
     const struct elect_config *config = &unpacker->config->elect;
     struct elect *elect = &node->elect;
@@ -372,7 +369,7 @@ static void get_node(struct unpacker *unpacker, struct explore_node *node, uint8
     elect->next_heartbeat_us = TIME_PAST;
     elect->last_pre_vote_us = TIME_PAST;
     elect->vote_until_us = TIME_PAST;
-    if ((flags & HAS_PRE_VOTE) != 0) { /* just so long ago that it still waits until the deadline */
+    if ((flags & HAS_PRE_VOTE) != 0) { /* backdate it so that the wait ends at the deadline */
         /* elect_pre_vote_deadline() adds a fixed wait to last_pre_vote_us, as long as vote_until_us
          * is still TIME_PAST.  So with 0 it returns that wait. */
         elect->last_pre_vote_us = 0;
@@ -439,8 +436,7 @@ static void get_flight(struct unpacker *unpacker, struct flight *flight) {
     message->kind = (enum message_kind)(packed_link >> 6);
     message->from = packed_link >> 3 & 7;
     message->origin = (uint8_t)(packed_ids >> 5);
-    /* The low five bits are the place, which get_node() has made the hop's number.  hop_sent_us is
-     * when the hop was sent. */
+    /* The low five bits are the hop's position, which get_node() uses as its number. */
     message->direct = (packed_ids & 31) == POSITION_DIRECT;
     message->hop = message->direct ? 0 : packed_ids & 31;
     message->hop_sent_us = unpacker->now_us - age_us;

@@ -1,4 +1,4 @@
-/* A state of the built-in election as canonical bytes, and back. */
+/* Canonical byte encoding of a state of the built-in election. */
 #pragma once
 
 #include <stddef.h>

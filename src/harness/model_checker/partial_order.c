@@ -1,32 +1,30 @@
-/* The reduction `order of steps`: where the order of steps does not matter, one order is enough.
+/* The reduction `order of steps`: partial-order reduction with persistent sets (Godefroid,
+ * Partial-Order Methods for the Verification of Concurrent Systems, LNCS 1032, 1996, chapter 4).
  *
- * These are persistent sets (Godefroid, Partial-Order Methods for the Verification of Concurrent
- * Systems, LNCS 1032, 1996, chapter 4).  Each move within a tick has an actor: a node, or the
- * healer of links.  A set of actors may go first if one of them has something to do before time
- * passes, and if, until one of them has moved, nothing that the others do
- *   - gives the set another message to take: links are FIFO, so each link into the set must hold a
- *     message already or stay unused in this tick;
- *   - decides what becomes of a message of the set (by healing its link, or by reviving or resuming
- *     its receiver), or depends on the set in that way;
- *   - is judged, when the first step of the set may be judged too.
- * To know what the others can do, each message that exists or is due is followed as far as it may
- * get in this tick, and so is each message that it may cause.  That is the survey.
+ * Each move within a tick has an actor: a node, or the healer of links.  A set of actors may go
+ * first if one of them has a move due in this tick and, until one of them moves, no move of the
+ * others
+ *  - delivers another message to the set: links are FIFO, so each link into the set must already
+ *    hold a message or stay unused in this tick;
+ *  - decides the outcome of a message of the set (by healing its link, or by reviving or resuming
+ *    its receiver), or depends on the set in that way;
+ *  - is visible to an invariant, if the first step of the set may be visible too.
+ * To predict the others' moves, the scan follows each existing or due message, and each message
+ * that it may cause, as far as it can get in this tick.
  *
- * No state is missed.  Take any path through the rest of the tick.  The set moves on it, or the
- * tick would not end.  Its first move is possible right now, since nothing before it has given the
- * set anything or taken anything away, and making it first changes neither what the others do nor
- * where the path leads.  The rest of the path is one move shorter, and the same holds for it.
+ * No state is missed.  On any path through the rest of the tick the set must move, or the tick
+ * would not end.  Its first move is enabled now and commutes with all earlier moves of the others,
+ * so it can be made first.  The claim follows by induction on the length of the path.
  *
  * No violation is missed.  Steps that may grant a lease keep their order.  If a rule is broken or
- * the timers are unsafe, so do all steps that the judges see: when one step ends a lease and
- * another grants one in the same tick, S2 (single leader) is violated only if the grant comes
- * first.  Otherwise no step ends a running lease or vote, so no step can hide a violation by
- * coming earlier.  Nor is agreement on a leader lost within a tick, so recoveries take as long as
- * in any other order.
+ * the timers are unsafe, so do all visible steps: when one step ends a lease and another grants one
+ * in the same tick, single leader is violated only if the grant comes first.  Otherwise no step
+ * ends a running lease or vote, so no step can hide a violation by coming earlier.  Agreement on a
+ * leader is not lost within a tick either, so recovery times are unchanged.
  *
- * Nothing is put off for ever.  A tick has no cycle, because each move uses up a fault or something
- * that only time gives back.  A node sends one pre-vote, and one heartbeat for each term and each
- * interval; after giving up a hop it waits until a later tick (all these timers are above 0); and
+ * No move is postponed forever.  A tick has no cycle, because each move consumes a fault or a
+ * resource that only time restores.  A node sends one pre-vote, and one heartbeat per term and
+ * interval; after abandoning a hop it waits until a later tick (all these timers are positive); and
  * each hop brings a message nearer to its origin, where it ends.
  */
 #include "harness/model_checker/partial_order.h"
@@ -46,43 +44,44 @@
 
 /* Actors are the nodes by their numbers, then the healer of links; ACTORS counts them. */
 enum { HEALER = EXPLORE_NODES_MAX, ACTORS };
-#define TERM_RAISED UINT32_MAX /* of a heartbeat that is sent again in some higher term */
+#define TERM_RAISED UINT32_MAX /* stands for any higher term of a resent heartbeat */
 
 struct dependency_scan {
     const struct explore_state *state;
     bool may_cut;               /* a link may still be cut in this tick */
     struct node_set contenders; /* may be granted a lease in this tick */
     struct node_set
-        in_flight_from[EXPLORE_NODES_MAX]; /* [to]: whose messages are in flight to it */
+        in_flight_from[EXPLORE_NODES_MAX]; /* [to]: the senders with messages in flight to it */
 
-    uint8_t source;                     /* the node whose messages are being followed */
-    struct node_set depends_on[ACTORS]; /* [actor]: who must be in any set with it */
-    struct node_set visible_first;      /* whose next step may be judged */
-    struct node_set visible_later;      /* who may cause such a step of any node */
+    uint8_t source; /* the node whose messages are being followed */
+    /* [actor]: the actors that any set containing it must include. */
+    struct node_set depends_on[ACTORS];
+    struct node_set visible_first; /* actors whose next step may be visible to an invariant */
+    struct node_set visible_later; /* actors that may cause a visible step of any node */
 };
 
-/* In all that follows, `is_first` says that it may happen in the very next step of the source. */
+/* Below, `is_first` means that the event may happen in the source's next step. */
 
-/* Records that the source may cause a step that the judges see. */
+/* Records that the source may cause a visible step. */
 static void mark_visible(struct dependency_scan *self, bool is_first) {
     self->visible_later = set_with(self->visible_later, self->source);
     if (is_first)
         self->visible_first = set_with(self->visible_first, self->source);
 }
 
-/* Records which actors depend on each other because the source may cause a message on this link.
- * matters: the receiver may notice whether this message comes before another. */
+/* Records the dependencies that arise because the source may cause a message on this link.
+ * is_order_dependent: the receiver may notice the order of this message and another. */
 static void add_link_dependencies(struct dependency_scan *self, uint8_t from, uint8_t to,
                                   bool is_order_dependent, bool is_first) {
     const bool full = set_has(self->in_flight_from[to], from),
                up = self->state->node[to].status == EXPLORE_NODE_UP;
     struct node_set *source_dependencies = &self->depends_on[self->source];
-    /* The receiver needs the source if this could be the next message that it takes from the
-     * link, or if it is not up: then its revival or resumption decides the message's fate. */
+    /* The receiver depends on the source if this could be its next message from the link, or if it
+     * is not up, since its revive or resume then decides whether the message arrives. */
     if (!up || (is_order_dependent && !full))
         self->depends_on[to] = set_with(self->depends_on[to], self->source);
-    /* In its first step the source needs the receiver for that reason, too, or if the link may
-     * be cut, which is then a move of the receiver (see actor_of()). */
+    /* In its first step the source depends on the receiver for the latter reason too, or if the
+     * link may be cut, which is then a move of the receiver (see actor_of()). */
     if (is_first && (!up || (full && self->may_cut)))
         *source_dependencies = set_with(*source_dependencies, to);
     /* On a cut link, the healer decides whether the message is lost. */
@@ -97,21 +96,21 @@ static void add_link_dependencies(struct dependency_scan *self, uint8_t from, ui
 static void follow_receive(struct dependency_scan *self, struct message message, uint8_t at,
                            bool is_first);
 
-/* Follows a message over one hop, with its acknowledgement, and on from there unless the
- * receiver will drop it.  If links change only between ticks, a cut one ends it. */
+/* Follows a message and its acknowledgement over one hop, and further unless the receiver will drop
+ * it.  If links change only between ticks, a cut link stops it. */
 static void follow_send(struct dependency_scan *self, struct message message, uint8_t from,
                         uint8_t to, bool is_first) {
     if (self->state->config->faults_between_ticks && set_has(self->state->blocked[from], to))
         return;
 
     const bool ends = reduce_message_is_ignored(self->state, &message, to);
-    /* A message to itself uses no link, and is taken in the same step.  On a link, its place in
-     * the order matters unless it is both dropped and, being direct, not acknowledged. */
+    /* A message to the sender itself uses no link and is handled in the same step.  On a link, its
+     * order matters unless it is both dropped and direct (so not acknowledged). */
     if (from != to)
         add_link_dependencies(self, from, to, !ends || !message.direct, is_first);
 
-    /* The acknowledgement goes back in a later step, so it is never `is_first`.  Whether it matters
-     * is decided in compute_dependencies(), once its hop is in flight. */
+    /* The acknowledgement is sent in a later step, so it is never first.  compute_dependencies()
+     * decides whether its order matters, once its hop is in flight. */
     if (from != to && !message.direct)
         add_link_dependencies(self, to, from, false, false);
 
@@ -119,16 +118,16 @@ static void follow_send(struct dependency_scan *self, struct message message, ui
         follow_receive(self, message, to, is_first && from == to);
 }
 
-/* Follows a message that a node sends of its own: round the ring, directly, or both.  A direct
- * heartbeat goes to all nodes, a direct pre-vote only to those from the sender on, which are the
- * worse candidates. */
+/* Follows a message that a node originates: round the ring, directly, or both.  A direct heartbeat
+ * goes to all nodes, a direct pre-vote only to the sender and later nodes, which are the worse
+ * candidates. */
 static void follow_originate(struct dependency_scan *self, struct message message, bool ring,
                              bool direct, bool is_first) {
     const struct explore_config *config = self->state->config;
     const uint8_t at = message.origin;
     const bool is_heartbeat = message.kind == MESSAGE_HEARTBEAT;
-    /* Unless the config is intact, sending or taking any heartbeat may begin or end a lease or a
-     * vote, so each such step counts as judged. */
+    /* In an unsafe config, sending or receiving any heartbeat may begin or end a lease or a vote,
+     * so every such step is visible. */
     if (is_heartbeat && !config->is_safe_config)
         mark_visible(self, is_first);
     if (ring)
@@ -136,8 +135,7 @@ static void follow_originate(struct dependency_scan *self, struct message messag
 
     message.direct = true;
     for (uint8_t to = is_heartbeat ? 0 : at; direct && to < config->elect.nodes; to++) {
-        /* A pre-vote to itself is left out only where the node's own answer cannot be a quorum,
-         * and so causes nothing. */
+        /* Skip a pre-vote to the sender itself only if its own reply cannot form a quorum. */
         if (to != at || is_heartbeat || !config->is_safe_config || !has_fixed_quorum(config))
             follow_send(self, message, at, to, is_first);
     }
@@ -147,15 +145,15 @@ static struct message heartbeat(uint8_t origin, uint32_t term) {
     return (struct message){ .kind = MESSAGE_HEARTBEAT, .origin = origin, .term = term };
 }
 
-/* May a heartbeat that has returned be sent again at once, in a higher term (rule 4)?  That
- * happens if a voter has asked for one, or under `quorum active` if another node has been
- * granted this term or may be in this tick. */
+/* Returns true if a returned heartbeat may be resent immediately in a higher term (rule 4).  That
+ * happens if a voter requested one, or under `quorum active` if another node has been granted this
+ * term or may be in this tick. */
 static bool may_raise_term(const struct dependency_scan *self, const struct message *message) {
     const struct explore_state *state = self->state;
     const uint32_t granted = state->active.granted_term;
     if (message->term == TERM_RAISED)
-        return false; /* that one goes everywhere already */
-    /* Unless the config is intact nothing is predicted: true is always the safe answer. */
+        return false; /* it already goes to every node */
+    /* In an unsafe config, be conservative. */
     if (message->needed_term > message->term || !state->config->is_safe_config)
         return true;
     if (state->config->elect.policy != QUORUM_ACTIVE)
@@ -165,21 +163,20 @@ static bool may_raise_term(const struct dependency_scan *self, const struct mess
            (message->term <= granted && state->node[message->origin].elect.lease_term != granted);
 }
 
-/* Follows what the node `at` may do with a message that does not simply end there: pass it on,
- * or, if it is the origin, send heartbeats. */
+/* Follows the reaction of node `at` to a message that it does not drop: forwarding it or, as its
+ * origin, sending heartbeats. */
 static void follow_receive(struct dependency_scan *self, struct message message, uint8_t at,
                            bool is_first) {
     const struct explore_config *config = self->state->config;
     const struct hard_state hard_state = self->state->node[at].elect.hard_state;
     const bool returned = message.origin == at, is_heartbeat = message.kind == MESSAGE_HEARTBEAT;
-    /* A heartbeat that returns may grant a lease.  Unless the config is intact, any vote is
-     * judged. */
+    /* A returning heartbeat may grant a lease.  In an unsafe config, every vote is visible. */
     if (is_heartbeat && (returned || !config->is_safe_config))
         mark_visible(self, is_first);
 
     if (!returned) {
-        /* A free node that cannot vote in this term asks for a higher one.  A direct message is
-         * answered to its origin; any other goes on round the ring. */
+        /* An unbound node that cannot vote in this term requests a higher one.  A direct message
+         * gets a reply to its origin; any other continues round the ring. */
         const bool rejects =
             message.term < hard_state.term ||
             (message.term == hard_state.term && message.origin != hard_state.voted_for);
@@ -189,8 +186,8 @@ static void follow_receive(struct dependency_scan *self, struct message message,
         follow_send(self, message, at, message.direct ? message.origin : config->elect.next[at],
                     is_first);
     } else if (!is_heartbeat) {
-        /* Its pre-vote is back, so it sends heartbeats (rule 5): directly if the pre-vote went so,
-         * and round the ring if it did not, or if all may have answered. */
+        /* The pre-vote has returned, so the node sends heartbeats (rule 5): directly after a direct
+         * pre-vote, and round the ring otherwise or if all nodes may have replied. */
         const bool ring = !message.direct || config->elect.nodes == 2 || !has_fixed_quorum(config);
         follow_originate(self, heartbeat(at, hard_state.term + 1), ring, message.direct, is_first);
     } else if (may_raise_term(self, &message)) {
@@ -198,8 +195,8 @@ static void follow_receive(struct dependency_scan *self, struct message message,
     }
 }
 
-/* Follows the messages that the source sends because its time has come, or once it is revived:
- * hops that have timed out, heartbeats and pre-votes. */
+/* Follows the messages that the source sends when its timers fire or it is revived: retried hops,
+ * heartbeats and pre-votes. */
 static void follow_timers(struct dependency_scan *self) {
     const uint8_t at = self->source;
     const struct explore_config *config = self->state->config;
@@ -207,12 +204,12 @@ static void follow_timers(struct dependency_scan *self) {
     const struct elect *elect = &node->elect;
     const int64_t now_us = local_us(self->state, at);
     const struct message pre_vote = { .kind = MESSAGE_PRE_VOTE, .origin = at };
-    /* retry: it has sent a pre-vote, or given way to one, since it last voted.  Then its next
-     * pre-vote goes directly, not round the ring. */
+    /* retry: the node has sent or yielded to a pre-vote since it last voted, so its next pre-vote
+     * is direct. */
     const bool up = node->status == EXPLORE_NODE_UP, retry = elect->last_pre_vote_us != TIME_PAST;
 
-    /* A node that is not up acts in this tick only if it can be revived or resumed within it.
-     * That move comes before its messages, which is why `up` is passed as `is_first` below. */
+    /* A node that is not up acts in this tick only if it can be revived or resumed within it.  That
+     * move precedes its messages, so `up` is passed as is_first below. */
     if (!up && config->faults_between_ticks)
         return;
     if (!up && !config->is_safe_config)
@@ -226,8 +223,8 @@ static void follow_timers(struct dependency_scan *self) {
         return;
     }
 
-    /* A hop that has timed out is sent again to the node after its silent receiver, unless that
-     * receiver was the message's origin. */
+    /* A hop that has timed out is resent to the node after its receiver, unless that receiver was
+     * the message's origin. */
     for (const struct pending_hop *hop = elect->pending_hops;
          hop < elect->pending_hops + elect->pending_hop_count; hop++) {
         if (hop->deadline_us <= now_us && hop->to != hop->message.origin)
@@ -238,8 +235,8 @@ static void follow_timers(struct dependency_scan *self) {
     if (elect_role_deadline(elect, &config->elect) > now_us)
         return;
 
-    /* A candidate or leader sends a heartbeat round the ring, and directly too while it has
-     * `answers`.  A node whose vote has ended may send a pre-vote as well. */
+    /* A candidate or leader sends a heartbeat round the ring, and also directly while it has direct
+     * replies.  A node whose vote has expired may also send a pre-vote. */
     if (elect->role != ROLE_FOLLOWER)
         follow_originate(self, heartbeat(at, elect->hard_state.term), true,
                          !set_is_empty(elect->collected_votes), up);
@@ -247,8 +244,8 @@ static void follow_timers(struct dependency_scan *self) {
         follow_originate(self, pre_vote, !retry || !config->is_safe_config, retry, up);
 }
 
-/* Computes self->needs: follows all that timers and messages in flight may cause in this tick,
- * and then takes the transitive closure of the dependencies. */
+/* Computes self->depends_on: follows everything that timers and messages in flight may cause in
+ * this tick, then takes the transitive closure. */
 static void compute_dependencies(struct dependency_scan *self) {
     const struct explore_state *state = self->state;
     const struct flight *begin = state->flight, *end = begin + state->flight_count;
@@ -271,15 +268,15 @@ static void compute_dependencies(struct dependency_scan *self) {
         const struct message *message = &flight->message;
         const uint8_t from = message->from, at = flight->to;
         self->source = at;
-        /* An acknowledgement causes no message, and neither does a receiver that stays dead or
+        /* An acknowledgement causes no message, and neither does a receiver that stays down or
          * paused for the whole tick. */
         if (message->kind == MESSAGE_ACKNOWLEDGEMENT)
             continue;
         if (state->node[at].status != EXPLORE_NODE_UP && state->config->faults_between_ticks)
             continue;
 
-        /* Only the first message of a link can be taken in the receiver's next step.  Its
-         * acknowledgement matters to the sender unless that may take it at once. */
+        /* Only the first message on a link can arrive in the receiver's next step.  The order of
+         * its acknowledgement matters unless it can be delivered immediately. */
         const bool behind =
             flight > begin && flight[-1].to == at && flight[-1].message.from == from;
         const bool is_first = state->node[at].status == EXPLORE_NODE_UP && !behind;
@@ -290,7 +287,7 @@ static void compute_dependencies(struct dependency_scan *self) {
             follow_receive(self, *message, at, is_first);
     }
 
-    /* Each actor needs itself, and steps that are judged keep their order. */
+    /* Each actor depends on itself, and visible steps keep their order. */
     struct node_set *needs = self->depends_on;
     for (uint8_t i = 0; i < ACTORS; i++) {
         needs[i] = set_with(needs[i], i);
@@ -298,8 +295,7 @@ static void compute_dependencies(struct dependency_scan *self) {
             needs[i] = set_union(needs[i], self->visible_later);
     }
 
-    /* The transitive closure, by Warshall's algorithm: an actor needs all that those need whom
-     * it needs. */
+    /* Transitive closure (Warshall's algorithm). */
     for (uint8_t via = 0; via < ACTORS; via++) {
         for (uint8_t i = 0; i < ACTORS; i++) {
             if (set_has(needs[i], via))
@@ -308,19 +304,18 @@ static void compute_dependencies(struct dependency_scan *self) {
     }
 }
 
-/* Is the rest of this tick as the survey assumes?  Hops must take no time, and of faults only
- * losses, duplicates and one last cut may remain. */
+/* Returns true if the scan's assumptions hold for the rest of this tick: hops take no time, and the
+ * only remaining faults are losses, duplicates and one last cut. */
 static bool can_predict_tick(const struct explore_state *self) {
     const struct elect_config *config = &self->config->elect;
     unsigned unmodelled =
         possible_mid_tick_faults(self) & ~(1u << BOUND_LOSSES | 1u << BOUND_DUPLICATES);
-    /* If no link is cut and one cut is left, no healing can come before that cut. */
     if (has_one_cut_left(self))
         unmodelled &= ~(1u << BOUND_CUTS);
     if (unmodelled != 0 || self->config->ticks.hop > 0)
         return false;
 
-    /* a node might become free to send a pre-vote in any step */
+    /* A node might become free to send a pre-vote in any step. */
     if (reduce_may_release_vote(self) || rule_is_broken(config->broken, RULE_VOTE_TIMEOUT))
         return false;
     /* A late message may arrive at any time. */
@@ -329,8 +324,8 @@ static bool can_predict_tick(const struct explore_state *self) {
     if (config->policy != QUORUM_ACTIVE)
         return true;
 
-    /* Every step reads the active list, so it must not change in this tick: no node is dead,
-     * whose revival could change it, and no queued change is due (membership_next_change_us()). */
+    /* Every step reads the active list, so it must not change in this tick: no node is down and
+     * could be revived, and no queued change is due. */
     for (int i = 0; i < config->nodes; i++) {
         if (self->node[i].status == EXPLORE_NODE_DOWN)
             return false;
@@ -339,8 +334,8 @@ static bool can_predict_tick(const struct explore_state *self) {
     return membership_next_change_us(&self->active) > self->now_us;
 }
 
-/* The actor that a move belongs to.  A message is its receiver's, and so is a cut that loses
- * one; a cut of an empty link can only lose an acknowledgement, so it is the sender's. */
+/* Returns the actor of a move.  A message belongs to its receiver, and so does a cut that drops
+ * one.  A cut of an empty link can only drop an acknowledgement, so it belongs to the sender. */
 static uint8_t actor_of(const struct explore_state *state, struct move move) {
     if (move.kind == MOVE_HEAL)
         return HEALER;
@@ -353,7 +348,7 @@ static uint8_t actor_of(const struct explore_state *state, struct move move) {
 }
 
 int partial_order_reduce(const struct explore_state *state, struct move *moves, int count) {
-    /* Of the sets of actors that may go first, take the one with the fewest moves. */
+    /* Choose the persistent set with the fewest moves. */
     if (count < 2 || !has_reduction(state->config, REDUCE_ORDER) || !can_predict_tick(state))
         return count;
 
@@ -375,7 +370,7 @@ int partial_order_reduce(const struct explore_state *state, struct move *moves, 
     /* `actors` now becomes the chosen set.  It stays all of them unless a set has fewer moves. */
     int fewest = count, kept = 0;
     for (int i = 0; i < count; i++) {
-        /* A set must have something to do before time passes; a fault or repair need not happen. */
+        /* A set needs a move that is due; faults and repairs are optional. */
         if (moves[i].kind >= MOVE_FIRST_FAULT)
             continue;
 

@@ -1,10 +1,10 @@
-/* Partial-order reduction: of steps whose order does not matter, one order is explored. */
+/* Partial-order reduction: explores only one interleaving of independent moves. */
 #pragma once
 
 #include "harness/model_checker/explore_state.h"
 #include "harness/model_checker/moves.h"
 
-/* `order of steps`: keeps only the moves that go first, in their order, at the front of `moves`.
- * Returns how many there are: all `count` if the reduction is switched off or does not apply.
- * Requires that something must happen before time passes. */
+/* Moves a persistent set to the front of `moves`, preserving order, and returns its size: `count`
+ * if the reduction is disabled or does not apply.  Requires that an event is due before time
+ * advances. */
 int partial_order_reduce(const struct explore_state *state, struct move *moves, int count);

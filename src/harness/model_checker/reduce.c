@@ -1,31 +1,30 @@
-/* Reductions: what need not be explored.  tests/unit/harness/model_checker_reductions.c turns each
- * one off and compares the states that are reached; explore_search.c beside it compares the
- * verdicts.
+/* State space reductions.  tests/unit/harness/model_checker_reductions.c disables each one and
+ * compares the reached states; explore_search.c in the same folder compares the verdicts.
  *
- * `acks`: an acknowledgement arrives at once when nothing can come in between: its receiver is
- * awake and waits long enough, and no partition or pause may begin.  All it does is take a hop off
- * a waiting list.  Whatever else is due there is a move of its own, and so is losing the
- * acknowledgement or holding it back.  It overtakes earlier messages on its link, so a few states
- * are reached that the full exploration lacks, but none is missed.  If a cut is left, the link must
- * be empty: then that cut can as well come before the acknowledgement is sent.
+ * `acks`: an acknowledgement is delivered immediately if nothing can intervene: its receiver is up
+ * and waits long enough, and no partition or pause can begin.  Its only effect is to remove a hop
+ * from a waiting list.  Anything else that is due there is a separate move, as is losing or
+ * delaying the acknowledgement.  It overtakes earlier messages on its link, so a few extra states
+ * are reached, but none is missed.  If a cut remains, the link must be empty, so that the cut can
+ * equally precede the acknowledgement.
  *
- * `unused acks`: an acknowledgement that no hop waits for is not kept when it changes nothing: its
- * receiver is awake and must take it within the tick.
+ * `unused acks`: an acknowledgement that no hop waits for is discarded if it has no effect: its
+ * receiver is up and must receive it within the tick.
  *
- * `unused messages`: a message is not kept when it has no effect and no node waits for it: its
- * receiver is bound or the better candidate, or it returns too late.  None of this changes
- * before time passes, unless a node resigns.
+ * `unused messages`: a message is discarded if it has no effect and no node waits for it: its
+ * receiver is bound by a vote or is the better candidate, or it returns too late.  None of this
+ * changes within a tick, unless a node resigns.
  *
- * `safe hops`: a wait is forgotten when nothing can keep its acknowledgement from arriving in this
- * tick.  Once no fault is left and all further hops of a node are like that, so are its backoff and
- * the times of its hops.  These waits are kept:
- *   - one that is already overdue: it may be given up before its acknowledgement comes;
- *   - that for a resignation: the time allowed for a handover depends on it.
+ * `safe hops`: a wait is discarded if its acknowledgement is certain to arrive in this tick.  Once
+ * no fault remains and this holds for all further hops of a node, its backoff and the send times of
+ * its hops are discarded too.  Two kinds of wait are kept:
+ *  - an overdue one, which may time out before its acknowledgement arrives;
+ *  - one for a resignation, since the time allowed for a handover depends on it.
  *
- * `order of hops`: no rule cares which hop has waited longest, so they are sorted.
+ * `order of hops`: no rule depends on which hop has waited longest, so they are sorted.
  *
  * `time jump` and `idle cuts` are in moves.c, `relative terms` in pack.c, `order of steps` in
- * partial_order.c.  Symmetry between nodes cannot be used: their names are their priorities.
+ * partial_order.c.  Symmetry reduction does not apply, because node names are priorities.
  */
 #include "harness/model_checker/reduce.h"
 
@@ -39,14 +38,14 @@
 #include "core/election/message.h"
 #include "core/network/node_clock.h"
 
-/* The node that sent the hop which this message is, or acknowledges. */
+/* Returns the sender of the hop that this message is or acknowledges. */
 static uint8_t hop_sender(const struct flight *flight) {
     return flight->message.kind == MESSAGE_ACKNOWLEDGEMENT ? flight->to : flight->message.from;
 }
 
-/* The index of a hop in the node's waiting list, or -1. */
+/* Returns the index of a hop in the node's waiting list, or -1. */
 static int find_hop(const struct explore_state *self, uint8_t node, uint32_t hop) {
-    const struct elect *elect = &self->node[node].elect; /* a dead node has an empty list */
+    const struct elect *elect = &self->node[node].elect; /* empty if the node is down */
     for (int i = 0; i < elect->pending_hop_count; i++) {
         if (elect->pending_hops[i].message.hop == hop)
             return i;
@@ -54,7 +53,6 @@ static int find_hop(const struct explore_state *self, uint8_t node, uint32_t hop
     return -1;
 }
 
-/* Has any hop that the node waits for reached its timeout? */
 static bool hop_is_overdue(const struct explore_state *self, uint8_t node) {
     const struct elect *elect = &self->node[node].elect;
     for (int i = 0; i < elect->pending_hop_count; i++) {
@@ -88,7 +86,7 @@ bool reduce_may_release_vote(const struct explore_state *self) {
 
 /* ---- acknowledgements and other messages that need not be in flight ---- */
 
-/* Can the node take any acknowledgement now, without noticing anything else? */
+/* Returns true if delivering an acknowledgement to the node now has no side effects. */
 static bool is_ready_for_ack(const struct explore_state *self, uint8_t node) {
     const struct elect_config *config = &self->config->elect;
     const struct elect *elect = &self->node[node].elect;
@@ -97,12 +95,12 @@ static bool is_ready_for_ack(const struct explore_state *self, uint8_t node) {
     if (self->node[node].status != EXPLORE_NODE_UP || elect->backoff > 0)
         return false;
 
-    /* Taking it is a step, in which the timer of its role (stepping down, a heartbeat, a pre-vote)
-     * would come before an overdue hop is given up. */
+    /* The delivery is a step, in which the role timer (stepping down, a heartbeat, a pre-vote)
+     * would fire before an overdue hop is abandoned. */
     if (hop_is_overdue(self, node) && elect_role_deadline(elect, config) <= now_us)
         return false;
 
-    /* A slow acknowledgement raises its backoff and a timely one ends that: order matters. */
+    /* A slow acknowledgement raises the backoff and a timely one resets it, so order matters. */
     for (int i = 0; has_slow_hops(self->config) && i < self->flight_count; i++) {
         const struct message *message = &self->flight[i].message;
         if (hop_sender(&self->flight[i]) != node || message->direct)
@@ -128,17 +126,18 @@ bool reduce_ack_ends_wait(const struct explore_state *self, uint8_t node,
         return false;
 
     const struct pending_hop *wait = &self->node[node].elect.pending_hops[at];
-    /* A cut may be left only if it is the last, no link is cut yet, and the link back is empty. */
+    /* A remaining cut is allowed only if it is the last, no link is cut yet, and the reverse link
+     * is empty. */
     if ((faults & 1u << BOUND_CUTS) != 0 &&
         (config->ticks.hop > 0 || !has_one_cut_left(self) || has_flight(self, wait->to, node)))
         return false;
 
-    /* The wait must outlast the acknowledgement's way, which takes up to ticks.hop ticks.  Twice
-     * that is enough even on the fastest clock. */
+    /* The wait must outlast the acknowledgement's delay of up to ticks.hop ticks.  Twice that
+     * suffices even on the fastest clock. */
     return wait->deadline_us > local_us(self, node) + config->ticks.hop * 2 * config->tick_us;
 }
 
-/* Could a message take time?  Then something may be due, or its receiver frozen, when it comes. */
+/* Returns true if a message may be delayed, and so find a timer due or its receiver paused. */
 static bool may_be_delayed(const struct explore_state *self) {
     return self->config->ticks.hop > 0 ||
            (possible_mid_tick_faults(self) & (1u << BOUND_LATE | 1u << BOUND_PAUSES)) != 0;
@@ -148,7 +147,7 @@ bool reduce_ack_is_immediate(const struct explore_state *self, uint8_t node,
                              const struct message *hop) {
     if (reduce_ack_ends_wait(self, node, hop))
         return true;
-    /* Timely: within the timeout, so that it cannot raise the node's backoff. */
+    /* It must be within the timeout, so that it cannot raise the node's backoff. */
     return has_reduction(self->config, REDUCE_UNUSED_ACKS) && !may_be_delayed(self) &&
            local_us(self, node) - hop->hop_sent_us <= self->config->elect.timers.hop_timeout_us &&
            find_hop(self, node, hop->hop) < 0 && is_ready_for_ack(self, node);
@@ -170,15 +169,15 @@ bool reduce_message_is_ignored(const struct explore_state *self, const struct me
     if (self->node[node].status != EXPLORE_NODE_UP || config->broken.bits != 0)
         return false;
 
-    /* any step would serve a timer that is due */
+    /* Any step would fire a timer that is due. */
     const bool bound = reduce_stays_bound(self, node), returned = message->origin == node;
     if (!bound && elect_role_deadline(elect, config) <= local_us(self, node))
         return false;
 
     const uint32_t term = elect->hard_state.term;
     const bool follower = elect->role == ROLE_FOLLOWER, old = message->term < term;
-    /* A pre-vote ends at a bound node, at a better candidate (a lower number), and at its
-     * origin if that is not collecting direct answers.  Hops take no time here, so rule 2 has no
+    /* A pre-vote is dropped by a bound node, by a better candidate (a lower number), and by its
+     * origin if that is not collecting direct replies.  Hops take no time here, so rule 2 has no
      * grace period. */
     if (message->kind == MESSAGE_PRE_VOTE) {
         /* A node that has resigned lets worse candidates pass. */
@@ -186,13 +185,13 @@ bool reduce_message_is_ignored(const struct explore_state *self, const struct me
         return bound || worse || (returned && set_is_empty(elect->collected_votes));
     }
 
-    /* Another's heartbeat is passed on round the ring; a direct one gets no answer from a node
+    /* Another node's heartbeat is forwarded round the ring.  A direct one gets no reply from a node
      * that cannot vote for it. */
     if (!returned)
         return message->direct && bound && (elect->hard_state.voted_for != message->origin || old);
 
-    /* Its own heartbeat is useless once it has stepped down or left that term, unless it asks
-     * for a higher term. */
+    /* A node ignores its own heartbeat after stepping down or leaving that term, unless the
+     * heartbeat requests a higher term. */
     return (follower && bound) ||
            (message->needed_term <= term && (old || (follower && message->term == term)));
 }
@@ -206,28 +205,29 @@ bool reduce_is_unused_message(const struct explore_state *self, const struct fli
     if (reduce_may_release_vote(self) || !reduce_message_is_ignored(self, message, flight->to))
         return false;
 
-    /* If it is acknowledged, its sender must take that at once and not be killed before. */
+    /* If the message is acknowledged, its sender must receive that immediately and not be killed
+     * first. */
     return message->direct || (possible_mid_tick_faults(self) == 0 &&
                                !set_has(self->blocked[flight->to], message->from) &&
                                reduce_ack_is_immediate(self, message->from, message));
 }
 
-/* Without a further fault, is a hop acknowledged within its tick? */
+/* Returns true if a hop is acknowledged within its tick, barring further faults. */
 static bool is_reliable(const struct explore_state *self, uint8_t from, uint8_t to) {
     return self->node[to].status == EXPLORE_NODE_UP && !set_has(self->blocked[from], to) &&
            !set_has(self->blocked[to], from);
 }
 
-/* Are all hops reliable that the node can still make?  They go to its successor, or to the
- * successor of a node that it gives up on. */
+/* Returns true if all future hops of the node are reliable.  They go to its successor, or to the
+ * successor of a node that it skips. */
 static bool has_safe_hops(const struct explore_state *self, uint8_t node) {
     const uint8_t *next = self->config->elect.next;
     const struct elect *elect = &self->node[node].elect;
     bool safe = is_reliable(self, node, next[node]);
 
     for (int i = 0; i < elect->pending_hop_count && safe; i++) {
-        /* After giving up a hop the node tries the next one round the ring.  If that is itself,
-         * no link is used. */
+        /* After a hop times out, the node tries the next node round the ring.  A hop to itself uses
+         * no link. */
         const uint8_t to = next[elect->pending_hops[i].to];
         safe = to == node || is_reliable(self, node, to);
     }
@@ -248,15 +248,15 @@ void reduce_safe_hops(struct explore_state *self) {
     for (const struct flight *flight = self->flight; flight < end; flight++) {
         const uint8_t sender = hop_sender(flight);
         struct elect *elect = &self->node[sender].elect;
-        /* A direct message has no wait, a late one may not arrive in this tick, and a sender
-         * that is not up cannot take the acknowledgement. */
+        /* A direct message has no wait, a late one may not arrive in this tick, and a sender that
+         * is not up cannot receive the acknowledgement. */
         if (flight->message.direct || flight->is_late ||
             self->node[sender].status != EXPLORE_NODE_UP)
             continue;
 
-        /* A flight to the hop's sender is the acknowledgement, which a kill cannot stop.  Any
-         * other is the hop itself: it is safe only if no kill is left and its receiver can
-         * answer. */
+        /* A flight to the hop's sender is the acknowledgement, which a kill cannot stop.  Any other
+         * flight is the hop itself, which is safe only if no kill remains and its receiver can
+         * reply. */
         if (flight->to != sender && (faults != 0 || !is_reliable(self, sender, flight->to)))
             continue;
 
@@ -276,9 +276,8 @@ void reduce_safe_hops(struct explore_state *self) {
         elect->pending_hops[elect->pending_hop_count] = (struct pending_hop){ 0 };
     }
 
-    /* Without slow hops there is no backoff, and times of sending are not kept.  While any fault
-     * at all is left (faults_are_spent() is false), a later hop may be slow, so both still
-     * matter. */
+    /* Without slow hops there are no backoffs or send times to discard.  While any fault remains, a
+     * later hop may be slow, so both still matter. */
     if (!has_slow_hops(config) || !faults_are_spent(self))
         return;
 
@@ -288,7 +287,7 @@ void reduce_safe_hops(struct explore_state *self) {
             *backoff = 0;
     }
 
-    /* A hop's time of sending only serves to raise its sender's backoff, so it is set to now. */
+    /* The send time of a hop only affects its sender's backoff, so reset it to now. */
     for (struct flight *flight = self->flight; flight < end; flight++) {
         const uint8_t sender = hop_sender(flight);
         const int64_t now_us = local_us(self, sender);
@@ -299,7 +298,7 @@ void reduce_safe_hops(struct explore_state *self) {
     }
 }
 
-/* ---- what matters of a message ---- */
+/* ---- message digests ---- */
 
 struct message_digest reduce_message_digest(const struct explore_state *state,
                                             const struct message *message) {
@@ -308,7 +307,7 @@ struct message_digest reduce_message_digest(const struct explore_state *state,
     if (message->kind != MESSAGE_HEARTBEAT)
         return digest;
 
-    const struct elect *origin = &state->node[message->origin].elect; /* a follower, if dead */
+    const struct elect *origin = &state->node[message->origin].elect; /* a follower if it is down */
     const bool may_grant =
         origin->role != ROLE_FOLLOWER && origin->hard_state.term == message->term;
     /* A broken rule may let the origin return to that term; then the heartbeat still matters. */
@@ -321,7 +320,7 @@ struct message_digest reduce_message_digest(const struct explore_state *state,
     if (left_us <= 0)
         return digest;
 
-    /* dividing by a constant is faster, and this is done for every message of every state */
+    /* Division by a constant is faster, and this runs for every message of every state. */
     const int64_t units =
         config->unit_us == EXPLORE_UNIT_US ? left_us / EXPLORE_UNIT_US : left_us / config->unit_us;
     REQUIRE(units <= UINT8_MAX);
@@ -338,13 +337,13 @@ struct message_digest reduce_flight_digest(const struct explore_state *state,
     if (message->kind != MESSAGE_ACKNOWLEDGEMENT)
         digest = reduce_message_digest(state, message);
 
-    /* Places count from 1; a hop that nobody waits for (-1) gets 0. */
+    /* Positions count from 1; a hop that no node waits for gets 0. */
     digest.position =
         message->direct ? POSITION_DIRECT : (uint8_t)(find_hop(state, sender, message->hop) + 1);
     if (message->direct || !has_slow_hops(config))
         return digest;
 
-    /* the backoff ends at the interval of heartbeats, so all longer delays are alike */
+    /* The backoff is capped at the heartbeat interval, so longer delays are equivalent. */
     const int64_t age_us = local_us(state, sender) - message->hop_sent_us;
     digest.age = (uint8_t)(time_min(age_us, config->elect.timers.heartbeat_us) / config->unit_us);
     return digest;
@@ -362,7 +361,7 @@ uint64_t reduce_flight_key(const struct explore_state *state, const struct fligh
            (uint64_t)digest.age << 8 | digest.lease_left;
 }
 
-/* ---- the normal form ---- */
+/* ---- normal form ---- */
 
 /* Messages are sorted by link, and keep their order on it.  Late ones come last, by content. */
 static bool sorts_after(const struct explore_state *self, const struct flight *a,
@@ -374,8 +373,8 @@ static bool sorts_after(const struct explore_state *self, const struct flight *a
     return (a->message.from << 4 | a->to) > (b->message.from << 4 | b->to);
 }
 
-/* Can a dead node's vote still affect a verdict?  Not if it has ended or is for nobody, nor
- * once the node it was given to leads with a lease that ends later. */
+/* Returns true if the vote of a down node can still affect a verdict.  It cannot if it has expired
+ * or names no node, or if its recipient leads with a lease that ends later. */
 static bool vote_matters(const struct explore_state *self, const struct explore_node *down_node) {
     if (elect_can_vote(&down_node->elect, down_node->clock.local_us))
         return false;
@@ -396,8 +395,8 @@ void reduce_normalize(struct explore_state *self) {
         if (node->status == EXPLORE_NODE_DOWN && !vote_matters(self, node))
             node->elect.vote_until_us = TIME_PAST;
 
-        /* `order of hops`: an insertion sort by kind and origin, the order in which the node
-         * gives up overdue hops anyway. */
+        /* `order of hops`: insertion sort by kind and origin, the order in which the node abandons
+         * overdue hops anyway. */
         for (int i = 1;
              i < node->elect.pending_hop_count && has_reduction(self->config, REDUCE_HOPS); i++) {
             const struct pending_hop hop = list[i];

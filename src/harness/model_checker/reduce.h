@@ -1,4 +1,4 @@
-/* Reductions: states and moves that need not be explored.  reduce.c explains each by its name. */
+/* State space reductions for the built-in election.  reduce.c explains each one by name. */
 #pragma once
 
 #include <stdbool.h>
@@ -7,57 +7,58 @@
 #include "harness/model_checker/explore_state.h"
 #include "core/election/message.h"
 
-/* Brings states that behave alike into one form. */
+/* Converts a state to the normal form that equivalent states share. */
 void reduce_normalize(struct explore_state *self);
 
 enum { POSITION_DIRECT = 31 };
 
-/* The part of a message that the future depends on.  Packing and sorting both use it. */
+/* The part of a message that affects future behaviour.  Used for packing and sorting. */
 struct message_digest {
     uint16_t votes;
-    uint8_t position;   /* of the hop in its sender's waiting list, from 1; 0: not there;
-                           POSITION_DIRECT */
-    uint8_t age;        /* units since the hop was sent, as far as its acknowledgement can tell */
-    uint8_t lease_left; /* of a heartbeat: units in which it can still grant a lease */
+    /* Of the hop in its sender's waiting list, from 1; 0: absent; or POSITION_DIRECT. */
+    uint8_t position;
+    uint8_t age;        /* units since the hop was sent, capped at the heartbeat interval */
+    uint8_t lease_left; /* heartbeat: units for which it can still grant a lease */
 };
 
-/* The votes and the time left of a pre-vote, heartbeat or release; `position` and `age` stay 0.
- * Neither matters once its origin has stepped down or left that term. */
+/* Returns the votes and remaining lease time of a pre-vote, heartbeat or resignation; `position`
+ * and `age` are 0.  A heartbeat's digest is empty once its origin has stepped down or left that
+ * term. */
 struct message_digest reduce_message_digest(const struct explore_state *state,
                                             const struct message *message);
 
-/* The whole essence of a message in flight, which may be an acknowledgement. */
+/* Returns the full digest of a message in flight, which may be an acknowledgement. */
 struct message_digest reduce_flight_digest(const struct explore_state *state,
                                            const struct flight *flight);
 
-/* A number for sorting messages in flight; equal for messages of equal essence. */
+/* Returns a sort key for messages in flight.  Equivalent messages have equal keys. */
 uint64_t reduce_flight_key(const struct explore_state *state, const struct flight *flight);
 
-/* `safe hops`: forgets waits and backoffs that cannot matter. */
+/* `safe hops`: discards waits and backoffs that cannot have any effect. */
 void reduce_safe_hops(struct explore_state *self);
 
-/* `acks`: does the acknowledgement of this hop end a wait of the node, at once?  `node` is the
- * sender of the hop; `hop` is the message that it sent or its acknowledgement, of which only the
- * hop number is read. */
+/* `acks`: returns true if the acknowledgement of a hop can immediately end a wait of its sender,
+ * `node`.  `hop` is the sent message or its acknowledgement; only its hop number is read. */
 bool reduce_ack_ends_wait(const struct explore_state *self, uint8_t node,
                           const struct message *hop);
 
-/* `acks` and `unused acks`: may the node take the acknowledgement of this hop at once? */
+/* `acks` and `unused acks`: returns true if the acknowledgement of `hop` can be delivered to `node`
+ * immediately. */
 bool reduce_ack_is_immediate(const struct explore_state *self, uint8_t node,
                              const struct message *hop);
 
-/* Does the node's vote last for the rest of this tick, unless a resignation comes?  A candidate or
- * leader whose timer is due may step down, which ends its vote for itself. */
+/* Returns true if the node's vote lasts for the rest of this tick, barring a resignation.  A
+ * candidate or leader whose timer is due may step down, which ends its vote for itself. */
 bool reduce_stays_bound(const struct explore_state *self, uint8_t node);
 
-/* Will the node drop this message without any effect, whenever in this tick it comes?  Requires
- * that no resignation comes, and that the node is not killed and revived before.  False is always
- * safe, and is the answer if a rule is broken. */
+/* Returns true if the node ignores this message at any point in this tick, provided that no
+ * resignation arrives and the node does not restart first.  False is always safe, and is returned
+ * if a rule is broken. */
 bool reduce_message_is_ignored(const struct explore_state *self, const struct message *message,
                                uint8_t node);
 
-/* `unused messages`: may this message be delivered at once, because it will have no effect? */
+/* `unused messages`: returns true if the message has no effect and can be delivered immediately. */
 bool reduce_is_unused_message(const struct explore_state *self, const struct flight *flight);
 
-/* May a vote end early, because a leader has resigned or still may? */
+/* Returns true if a vote may end early, because a leader has resigned or still may. */
 bool reduce_may_release_vote(const struct explore_state *self);

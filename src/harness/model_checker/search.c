@@ -1,10 +1,9 @@
 /* Breadth-first search over any model, and the set of visited states.
  *
- * A level is all states at one distance from the start.  It is a queue of memory blocks, which
- * workers (threads) take one at a time.  To expand a state is to have the model make its
- * successors.  They wait in the worker's batch, and are then looked up in a hash table by their
- * fingerprint, a 64-bit hash.  A new state gets a number, which indexes the arrays of fingerprints,
- * parents and facts (its fault-free moves, or edges, for judging liveness).
+ * A level, all states of one depth, is a queue of memory blocks that worker threads take one at a
+ * time.  The model generates each state's successors into the worker's batch, which is then looked
+ * up in a hash table by fingerprint.  A new state gets a number, which indexes the arrays of
+ * fingerprints, parents and liveness data (the fault-free transitions, or edges).
  */
 #include "harness/model_checker/search.h"
 
@@ -26,28 +25,28 @@
 enum {
     FIRST_SLOTS = 1 << 16,
     HUGE_PAGE = 1 << 21,
-    PAGES_MAX = 1 << 15,           /* 64 GB hold the most states that can have a number */
-    BATCH = 128,                   /* successors that a worker collects before it inserts them */
-    PREFETCH = 16,                 /* how far ahead of its use an element is fetched */
-    NUMBERS_PER_RESERVATION = 256, /* by a worker at a time */
+    PAGES_MAX = 1 << 15, /* 64 GB, enough for the highest state number */
+    BATCH = 128,         /* successors that a worker collects before it inserts them */
+    PREFETCH = 16,       /* prefetch distance, in elements */
+    NUMBERS_PER_RESERVATION = 256,
     EDGES_PER_RESERVATION = 1 << 14,
-    EXTRA_STATES = 250000, /* in search of a shorter path than the scout's */
+    EXTRA_STATES = 250000, /* to look for a shorter path after simulate() succeeds */
 };
 
 struct search_worker {
-    _Alignas(64) struct search *search; /* in cache lines of its own */
+    _Alignas(64) struct search *search; /* aligned to avoid false sharing */
     struct successors batch;
     size_t batch_max;   /* less than BATCH when the limit on states is near */
     size_t model_bytes; /* as last seen */
     struct range {
         uint32_t next, end;
-    } numbers, edges;            /* taken, but not used yet */
+    } numbers, edges;            /* reserved, but not used yet */
     struct block_queue found;    /* states of the next level */
-    struct block_queue deferred; /* states of this level that must be expanded alone */
+    struct block_queue deferred; /* states of this level that need exclusive access */
     pthread_t thread;
 };
 
-/* In a block, this precedes the bytes of a state. */
+/* Header of a state in a block. */
 struct queued_state {
     uint32_t number, bytes;
 };
@@ -105,8 +104,8 @@ static struct search_block *blocks_pop(struct block_queue *self) {
     return block;
 }
 
-/* Returns a spare block; if there is none, cuts a new huge page into blocks first.  Returns NULL
- * at a limit.  Requires the lock. */
+/* Returns a spare block, splitting a new huge page into blocks if there is none.  Returns NULL at a
+ * limit.  Requires the lock. */
 static struct search_block *new_block(struct search *self) {
     if (self->spare.first != NULL)
         return blocks_pop(&self->spare);
@@ -116,7 +115,7 @@ static struct search_block *new_block(struct search *self) {
         return NULL;
     }
 #if defined(__linux__) && defined(MADV_HUGEPAGE)
-    /* random access to gigabytes is bound by address translation */
+    /* Random access to gigabytes is bound by TLB misses. */
     (void)madvise(page, HUGE_PAGE, MADV_HUGEPAGE);
 #endif
     /* pointers[] begins with the pages, for search_close() to free. */
@@ -152,8 +151,8 @@ static bool reserve(struct search *self, enum search_array array, uint32_t count
     if (range.end > (numbers ? INT32_MAX : UINT32_MAX - count))
         reach_limit(self, LIMIT_STATES);
 
-    /* range.end is not above range.next if the sum has wrapped round.  Facts exist only if edges
-     * are kept. */
+    /* range.end <= range.next if the sum has wrapped.  Liveness data exists only if edges are
+     * recorded. */
     const bool is_reserved =
         range.end > range.next && search_grow(self, array, range.end) &&
         (!numbers || search_grow(self, ARRAY_PARENTS, range.end)) &&
@@ -167,7 +166,7 @@ static bool reserve(struct search *self, enum search_array array, uint32_t count
     return is_reserved;
 }
 
-/* Appends a state, behind its record, to a worker's queue.  Returns false if memory runs out. */
+/* Appends a state and its header to a worker's queue.  Returns false if out of memory. */
 static bool enqueue(struct search *self, struct block_queue *queue, struct queued_state record,
                     const uint8_t *state) {
     const uint32_t bytes = (uint32_t)sizeof record + record.bytes;
@@ -201,7 +200,7 @@ static _Atomic uint32_t *slot_at(const struct search *self, uint32_t index) {
     return search_at(self, ARRAY_SLOTS, index);
 }
 
-/* Could the table overflow if every thread inserted one more batch? */
+/* Returns true if the table could overflow when every thread inserts one more batch. */
 static bool needs_larger_table(const struct search *self) {
     /* A batch can exceed BATCH by the successors of one state, and numbers are reserved
      * NUMBERS_PER_RESERVATION at a time.  The limit is 80 % of the slots. */
@@ -210,8 +209,8 @@ static bool needs_larger_table(const struct search *self) {
            self->slots / 10 * 8;
 }
 
-/* If the table is crowded, makes it half as large again until it is not, and fills it anew from
- * the fingerprints.  Requires that no other thread runs. */
+/* Grows the table by 50% until it is large enough, and rehashes the fingerprints.  Requires that no
+ * other thread runs. */
 static void grow_table(struct search *self) {
     self->needs_resize = false;
     if (!needs_larger_table(self))
@@ -245,14 +244,15 @@ static void grow_table(struct search *self) {
     }
 }
 
-/* Looks a state up, without a lock, and adds it if it is new; then it gets the worker's next
- * number, which must be available.  Returns its number. */
+/* Looks up a state without locking, inserts it if it is new, and returns its number.  A new state
+ * gets the worker's next number, which must be reserved. */
 static uint32_t insert(struct search_worker *worker, uint64_t fingerprint) {
     const struct search *self = worker->search;
     const uint32_t mask = self->number_mask, tag = (uint32_t)fingerprint & ~mask;
     /* The table always has an empty slot (see needs_larger_table()), so the loop ends.  The
-     * fingerprint is stored before the slot is claimed, so that other threads can compare it at
-     * once.  If the claim fails, `slot` is the winner's value, which may be this very state. */
+     * fingerprint is stored before the slot is claimed, so that other threads can compare it
+     * immediately.  If the claim fails, `slot` is the winner's value, which may be the same
+     * state. */
     for (uint32_t at = first_slot(self, fingerprint);; at = at + 1 == self->slots ? 0 : at + 1) {
         uint32_t slot = atomic_load_explicit(slot_at(self, at), memory_order_acquire);
         if (slot == 0) {
@@ -270,10 +270,9 @@ static uint32_t insert(struct search_worker *worker, uint64_t fingerprint) {
     }
 }
 
-/* Records a fault-free move of a state.  A single edge is kept in the state's facts; with the
- * second both go to the array ARRAY_EDGES.  They stay adjacent there, because all edges of a state
- * come in a row, from one worker, which reserves enough for any state.  Returns false if memory
- * runs out. */
+/* Records a fault-free transition.  A single edge is stored inline; with the second, both move to
+ * ARRAY_EDGES.  They stay adjacent there, because one worker adds all edges of a state
+ * consecutively and reserves enough for any state.  Returns false if out of memory. */
 static bool add_edge(struct search_worker *worker, struct state_liveness *from, struct edge edge) {
     struct search *self = worker->search;
     struct range *reserved = &worker->edges;
@@ -283,8 +282,7 @@ static bool add_edge(struct search_worker *worker, struct state_liveness *from, 
             !reserve(self, ARRAY_EDGES, EDGES_PER_RESERVATION, reserved))
             return false;
         *(struct edge *)search_at(self, ARRAY_EDGES, reserved->next) = from->edge;
-        /* From now on edge.to is no state, but the index of the state's first edge in
-         * ARRAY_EDGES. */
+        /* From now on edge.to is the index of the state's first edge in ARRAY_EDGES. */
         from->edge.to = reserved->next++;
     }
 
@@ -297,8 +295,9 @@ static bool add_edge(struct search_worker *worker, struct state_liveness *from, 
 
 /* ---- batches ----
  *
- * The table is larger than any cache.  So successors wait in a batch while their slots are
- * fetched.  They are inserted in order: states get the same numbers as without a batch. */
+ * The table is larger than any CPU cache, so successors wait in a batch while their slots are
+ * prefetched.  They are inserted in order, so batching does not change state numbers.
+ */
 
 /* Inserts the batch into the table and queues its new states, which are counted in *added.
  * Returns false if memory runs out. */
@@ -318,8 +317,7 @@ static bool insert_batch(struct search_worker *worker, uint64_t *added) {
                     search_at(self, ARRAY_FINGERPRINTS, (slot & self->number_mask) - 1));
         }
 
-        /* Only fault-free moves are edges.  STATE_EXITS_BOUNDS marks a state with one that leads
-         * beyond the bounds. */
+        /* Only fault-free transitions are edges. */
         struct state_liveness *from = model->records_edges && !next->is_fault
                                           ? search_at(self, ARRAY_LIVENESS, next->parent)
                                           : NULL;
@@ -335,7 +333,7 @@ static bool insert_batch(struct search_worker *worker, uint64_t *added) {
             return false;
 
         const uint32_t unused = numbers->next, number = insert(worker, next->fingerprint);
-        /* The state is new if it has got the next unused number. */
+        /* The state is new if it got the next unused number. */
         if (number == unused) {
             ++*added;
             *(uint32_t *)search_at(self, ARRAY_PARENTS, number) = next->parent;
@@ -368,13 +366,13 @@ static void flush(struct search_worker *worker) {
 
     pthread_mutex_lock(&self->lock);
     stats->states += added;
-    if (self->level_depth > 0) { /* no move leads to a start state */
+    if (self->level_depth > 0) { /* initial states are not transitions */
         stats->transitions += batch->count;
         stats->beyond_term_bound += batch->beyond_term_bound;
         stats->overflows += batch->overflows;
     }
 
-    /* If search_poll() has met a limit, that one stays the limit reported. */
+    /* A limit that search_poll() has reached takes precedence. */
     if (!search_poll(self) || !inserted)
         reach_limit(self, LIMIT_MEMORY);
     if (stats->states >= self->states_max)
@@ -383,7 +381,7 @@ static void flush(struct search_worker *worker) {
         self->needs_resize = true;
 
     const struct search_stats snapshot = *stats;
-    /* Past the limit this wraps round, which does no harm: the search has been stopped. */
+    /* Past the limit this wraps, which is harmless because the search has stopped. */
     const uint64_t states_left = self->states_max - snapshot.states;
     pthread_mutex_unlock(&self->lock);
 
@@ -394,8 +392,8 @@ static void flush(struct search_worker *worker) {
         limits->progress(&snapshot);
 }
 
-/* Gives a parent and a fingerprint to the successors that the model has added since the batch
- * was `before`, and flushes the batch if it is full. */
+/* Sets the parent and fingerprint of the successors added since the batch was `before`, and flushes
+ * the batch if it is full. */
 static void finish_successors(struct search_worker *worker, const struct successors *before,
                               uint32_t parent) {
     const struct search *self = worker->search;
@@ -409,8 +407,8 @@ static void finish_successors(struct search_worker *worker, const struct success
         state += next->bytes;
     }
 
-    /* A model whose memory has grown has asked an external node program, which may have been
-     * slow.  So flush now, which checks the limits and reports progress. */
+    /* If the model's memory grew, it queried a node program, which may have been slow.  Flush now
+     * to check the limits and report progress. */
     const bool grown = self->model->bytes != NULL && *self->model->bytes != worker->model_bytes;
     if (grown)
         worker->model_bytes = *self->model->bytes;
@@ -420,8 +418,8 @@ static void finish_successors(struct search_worker *worker, const struct success
 
 /* ---- levels ---- */
 
-/* Notes that the state with this number has a violating move.  Of several it keeps the lowest
- * rank, then the lowest fingerprint, so that it does not matter which thread comes first. */
+/* Records that a state has a violating transition.  Keeps the lowest rank, then the lowest
+ * fingerprint, so that the result is independent of thread scheduling. */
 static void report_violation(struct search *self, uint32_t rank, uint32_t state) {
     struct search_stats *stats = &self->stats;
     pthread_mutex_lock(&self->lock);
@@ -435,7 +433,7 @@ static void report_violation(struct search *self, uint32_t rank, uint32_t state)
     }
 
     pthread_mutex_unlock(&self->lock);
-    /* A model may ask for the rest of the level, which could hold a better violation. */
+    /* The rest of the level could hold a violation of lower rank. */
     if (!self->model->finish_level)
         self->stop = true;
 }
@@ -465,8 +463,8 @@ static void expand_block(struct search_worker *worker, struct search_block *bloc
             continue;
         }
 
-        /* Undo what the model has added.  Unless it gives up, it wants this state again when no
-         * other thread runs. */
+        /* Discard the successors.  Unless the model aborts, retry the state with exclusive
+         * access. */
         *batch = before;
         if (expansion == EXPAND_ABORT || !enqueue(self, &worker->deferred, record, state))
             self->stop = true;
@@ -501,16 +499,16 @@ static void *worker_main(void *argument) {
     return NULL;
 }
 
-/* Expands the whole level on so many threads, which are joined whenever the table must grow.  If
- * one cannot be started, the others do its work.  scouts: the calling thread first runs the
- * model's scout; if that finds a violation, the search goes on only for EXTRA_STATES more. */
+/* Expands the whole level on `threads` threads, which are joined whenever the table must grow.  If
+ * a thread cannot be started, the others do its work.  With should_simulate, the calling thread
+ * first runs the model's simulate(); if that finds a violation, the search continues for only
+ * EXTRA_STATES more states. */
 static void expand_level(struct search *self, int threads, bool should_simulate) {
     const struct search_stats before = self->stats;
     self->threads = threads;
     for (; self->level.first != NULL && !self->stop; should_simulate = false) {
         grow_table(self);
-        /* The calling thread is worker 0.  `started` ends up just behind the last worker that
-         * runs. */
+        /* The calling thread is worker 0.  `started` ends one past the last running worker. */
         struct search_worker *started = self->worker + 1;
         while (started < self->worker + threads &&
                pthread_create(&started->thread, NULL, worker_main, started) == 0) {
@@ -530,8 +528,8 @@ static void expand_level(struct search *self, int threads, bool should_simulate)
     }
 }
 
-/* Inserts the start states, then expands level after level until there is no new state, a
- * violation is found or the search is stopped. */
+/* Inserts the initial states, then expands levels until there is no new state, a violation is found
+ * or the search is stopped. */
 static void search(struct search *self) {
     const struct model *model = self->model;
     const int jobs = self->limits->jobs;
@@ -539,12 +537,12 @@ static void search(struct search *self) {
     self->threads = 1;
     grow_table(self);
 
-    /* The "parent" of a start state is its index. */
+    /* The "parent" of an initial state is its index. */
     for (uint32_t i = 0; i < model->initial_state_count && !self->stop; i++) {
         const struct successors before = first->batch;
         model->initial_state(model->context, i, &first->batch);
-        /* `start` has added exactly one successor.  It is marked as a fault, since it has no
-         * parent state that could get an edge. */
+        /* The model has added exactly one successor.  Mark it as a fault, so that it gets no
+         * edge. */
         before.next[before.count].is_fault = true;
         finish_successors(first, &before, i);
         if (self->needs_resize)
@@ -552,10 +550,10 @@ static void search(struct search *self) {
     }
 
     flush(first);
-    /* Start states have the numbers below this: search_path() knows them by it. */
+    /* search_path() recognizes initial states by their numbers below this. */
     self->initial_numbers = first->numbers.next;
 
-    /* `expanded` is the number of states before the current level; any beyond it are that level. */
+    /* The number of states before the current level. */
     uint64_t expanded = 0;
     while (self->stats.states > expanded && self->stats.violation_rank == 0 && !self->stop) {
         /* A small level is not worth the threads. */
@@ -579,11 +577,11 @@ static void search(struct search *self) {
 struct search *search_run(const struct model *model, const struct search_limits *limits,
                           struct search_stats *stats) {
     REQUIRE(limits->jobs >= 1 && limits->jobs <= SEARCH_JOBS_MAX);
-    /* A state's facts count its edges in one byte. */
+    /* The edge count of a state has one byte. */
     REQUIRE(!model->records_edges || model->successors_max <= UINT8_MAX);
 
-    /* Behind the struct lie the pointers to all pages, and for each array as many pointers to
-     * blocks as if it took all the memory. */
+    /* The struct is followed by the pointers to all pages and, for each array, enough block
+     * pointers for the whole memory limit. */
     size_t pages = limits->memory_max_bytes / HUGE_PAGE;
     if (pages > PAGES_MAX)
         pages = PAGES_MAX;
@@ -645,7 +643,7 @@ bool search_path(const struct search *self, uint32_t state, struct search_path *
     for (out->length = 0; at >= self->initial_numbers; out->length++)
         at = *(const uint32_t *)search_at(self, ARRAY_PARENTS, at);
     out->start = *(const uint32_t *)search_at(self, ARRAY_PARENTS, at);
-    /* One more, so that an empty path is not mistaken for a lack of memory. */
+    /* Allocate one more, so that an empty path does not yield NULL. */
     out->fingerprint = calloc(out->length + 1, sizeof *out->fingerprint);
     if (out->fingerprint == NULL)
         return false;

@@ -1,7 +1,7 @@
-/* The built-in election as a model for the search, and the counterexamples that come of it.
+/* The built-in election as a model for the search, and its counterexamples.
  *
- * Safety is judged move by move; L1 (recovery: once faults stop, a leader is agreed in time) is
- * judged on the finished graph.
+ * Safety is checked on each move.  Recovery (once faults stop, a leader is agreed in time) is
+ * checked on the complete state graph.
  */
 #include "harness/model_checker/search_election.h"
 
@@ -33,15 +33,15 @@
 #include "core/trace/property.h"
 
 enum {
-    PARALLEL_MIN = 1024, /* states: a level of the search with fewer is left to one thread */
+    PARALLEL_MIN = 1024,         /* smaller levels are expanded by one thread */
     SHRINK_STATES_MAX = 1000000, /* for a search that only shrinks a path */
-    SHRINK_WALK_STATES = 50000,  /* for a walk, which takes many searches that reach no end */
+    SHRINK_WALK_STATES = 50000,  /* likewise for a walk, which needs many incomplete searches */
 };
 
 /* ---- the model ---- */
 
-/* Normalizes and packs the state that a move has led to, and appends it with what the check of
- * liveness needs to know.  A state beyond the bounds is only counted. */
+/* Normalizes and packs the state after a move, and appends it with its liveness data.  A state
+ * beyond the bounds is only counted. */
 static void add_successor(struct explore_state *state, struct move move, struct successors *out) {
     static const uint8_t flags[] = {
         [AGREEMENT_MISSING] = STATE_LEADERLESS,
@@ -63,14 +63,13 @@ static void add_successor(struct explore_state *state, struct move move, struct 
             out->beyond_term_bound++;
     } else if (state->config->checks_liveness) {
         next.flags = flags[state_checker_agreement(state)];
-        /* The time that a recovery from this state may take. */
         next.bound_ticks = (uint8_t)time_min(state_checker_recovery_ticks(state), UINT8_MAX);
     }
 
     successors_add(out, next);
 }
 
-/* The model's `initial_index`: adds the start state with this index.  The context is the config. */
+/* Adds the initial state with this index.  `context` is the config. */
 static void initial_state(void *context, uint32_t index, struct successors *out) {
     struct explore_state state;
     struct move_log log;
@@ -80,13 +79,13 @@ static void initial_state(void *context, uint32_t index, struct successors *out)
     explore_initial_state(&state, context, index, &log);
     state_checker_restore(&checker, &state);
 
-    /* no node has a lease or a past yet, so nothing can be violated */
+    /* No node has a lease or any history yet, so nothing can be violated. */
     ENSURE(!state_checker_check_move(&checker, &state, &log, &violation));
-    /* No move leads to a start state; a tick of length 0 stands in for one. */
+    /* A tick of length 0 stands in for the move to an initial state. */
     add_successor(&state, (struct move){ MOVE_TICK, 0, 0 }, out);
 }
 
-/* Adds a successor for each move, in order, up to the first one that violates something. */
+/* Adds a successor for each move, in order, up to the first violation. */
 static void add_successors(const struct explore_config *config, const uint8_t *packed, size_t bytes,
                            struct successors *out, struct violation *violation) {
     struct explore_state state, after;
@@ -106,8 +105,7 @@ static void add_successors(const struct explore_config *config, const uint8_t *p
                 state_checker_restore(&resumed, &state);
 
             has_checker = true;
-            /* Each move gets a fresh copy of the judge: of its bytes that a ring of this size
-             * uses. */
+            /* Each move gets a fresh copy of the used part of the checker. */
             memcpy(&checker, &resumed, safety_checker_bytes(config->elect.nodes));
             if (state_checker_check_move(&checker, &after, &log, violation)) {
                 /* The violating move is counted, but leads to no state.  All violations have the
@@ -122,8 +120,7 @@ static void add_successors(const struct explore_config *config, const uint8_t *p
     }
 }
 
-/* The model's `expand`: adds the successors of a packed state.  It shares nothing between
- * threads, so it need never be alone. */
+/* Adds the successors of a packed state.  No data is shared between threads. */
 static enum expansion expand(void *context, const uint8_t *state, size_t bytes, bool is_exclusive,
                              struct successors *out) {
     struct violation violation;
@@ -147,9 +144,9 @@ struct model election_model(struct explore_config *config) {
 
 /* ---- counterexamples ---- */
 
-/* Turns a list of fingerprints into a path, by expanding each state again and finding the move
- * that leads to the next; from step `calm` on, only fault-free ones.  If the last state has a
- * violating move, that is added.  Returns false if memory runs out. */
+/* Converts a list of fingerprints into a path, by expanding each state again and finding the move
+ * to the next.  From step fault_free_from on, only fault-free moves are used.  Appends the last
+ * state's violating move, if any.  Returns false if out of memory. */
 static bool find_moves(const struct search_path *states, uint32_t fault_free_from,
                        struct explore_path *path) {
     struct successor next[MOVES_MAX];
@@ -157,8 +154,8 @@ static bool find_moves(const struct search_path *states, uint32_t fault_free_fro
     if (buffer == NULL)
         return false;
 
-    /* `state` is the current state, packed; `buffer` takes all its successors back to back.  Of
-     * *path only the config is read. */
+    /* `state` is the current packed state, and `buffer` holds its successors back to back.  Only
+     * the config of *path is read. */
     struct successors out = { .next = next, .states = state };
     *path = (struct explore_path){ .config = path->config,
                                    .initial_index = states->start,
@@ -193,13 +190,14 @@ static bool find_moves(const struct search_path *states, uint32_t fault_free_fro
     return true;
 }
 
-/* Judges L1 (recovery) on a complete search; if it is violated, puts the counterexample and its
- * description into *out.  Returns false if memory runs out. */
+/* Checks recovery after a complete search, and stores any counterexample and its description in
+ * *out.  Returns false if out of memory. */
 static bool check_liveness(struct search *search, struct explore_result *out) {
     struct explore_path *path = &out->path;
     struct livelock livelock;
 
-    /* the full range of terms is not meant as a bound: to leave it without a fault is a race */
+    /* The maximum term spread is not a chosen bound, so exceeding it without a fault is a
+     * violation. */
     search_liveness(search, path->config.term_spread == EXPLORE_TERMS_MAX, &out->liveness,
                     &livelock);
     out->stats = search->stats;
@@ -213,8 +211,7 @@ static bool check_liveness(struct search *search, struct explore_result *out) {
 
     struct violations violations = { 0 };
     struct text text = violations_add(&violations, PROPERTY_RECOVERY, "without any further fault ");
-    /* livelock.loop is -1 if nothing repeats.  A path that was cut off at EXPLORE_PATH_MAX steps
-     * before its loop has none either. */
+    /* A path that was truncated at EXPLORE_PATH_MAX steps may have lost its loop. */
     path->loop_start = livelock.loop_start < path->length ? livelock.loop_start : -1;
     path->has_unbounded_terms = livelock.kind == LIVELOCK_UNBOUNDED_TERMS;
     if (livelock.kind == LIVELOCK_SLOW) {
@@ -240,8 +237,7 @@ bool explore_run(const struct explore_config *config, const struct search_limits
     struct explore_config fixed = *config; /* the path changes while threads run */
     struct walks walks = { .result = out, .interrupted = limits->interrupted };
     struct model model = election_model(&fixed);
-    /* A fixed seed makes the walks the same in every run.  The search calls its scout as each
-     * level begins. */
+    /* A fixed seed makes the walks deterministic. */
     rng_init(&walks.rng, 0);
     model.simulate = walks_simulate;
     model.simulate_context = &walks;
@@ -263,10 +259,11 @@ bool explore_run(const struct explore_config *config, const struct search_limits
     return done;
 }
 
-/* ---- a path again, with all its events ----
+/* ---- replaying a path ----
  *
- * The search keeps packed states.  Here the same moves are made on one state that lives on from
- * step to step, with absolute times and terms. */
+ * The search stores packed states.  A replay applies the same moves to one unpacked state, with
+ * absolute times and terms.
+ */
 
 /* LOOP_ROUNDS: how often a loop is shown, so that it outlasts any bound on recovery.
  * SHOWN_TERM_RISE: see truncate_unbounded_terms().  IDS_MAX: messages with higher ids are not
@@ -280,12 +277,12 @@ struct replay {
     char heading[1024];
     bool overtaken[IDS_MAX];                                  /* by message id */
     uint64_t delivered[EXPLORE_NODES_MAX][EXPLORE_NODES_MAX]; /* the highest id on each link */
-    /* [from][kind][origin]: the last attempt to pass a message on */
+    /* [from][kind][origin]: the last attempt to forward a message */
     struct envelope attempt[EXPLORE_NODES_MAX][MESSAGE_COUNT][EXPLORE_NODES_MAX];
 };
 
-/* Adds what a state does not keep: whether a message will be overtaken, which is known only from an
- * earlier pass, and the id of the attempt that a node gives up, which is its last. */
+/* Adds the event data that is missing from a state: whether a message will be overtaken, which is
+ * known from the first pass, and the id of the last attempt when a node abandons a hop. */
 static void complete_event(struct replay *self, struct event *event) {
     /* Ids rise in the order of sending, so a message that arrives after a higher id was
      * overtaken. */
@@ -305,8 +302,7 @@ static void complete_event(struct replay *self, struct event *event) {
         event->reordered = self->overtaken[event->id];
     if (event->direct)
         return; /* such a hop is not waited for */
-    /* A duplicate (copy_of is not 0) is no new attempt.  A drop without an id is a node giving
-     * up its own hop. */
+    /* A duplicate is not a new attempt.  A drop without an id is a node abandoning its own hop. */
     struct envelope *attempt = &self->attempt[event->from][event->message][event->origin];
     if (send && event->copy_of == 0)
         *attempt = (struct envelope){ event->id, event->to };
@@ -329,9 +325,7 @@ static void make_move(struct replay *self, struct move move, struct text *headin
     };
     struct explore_state *state = &self->state;
 
-    /* A move with a fate is about the flight `a`.  It is described as its sending would be,
-     * before the move removes it.  That event needs the origin's clock to convert the message's
-     * times. */
+    /* These moves act on flight `a`.  Describe it as a send event before the move removes it. */
     if (outcomes[move.kind] != NULL) {
         const struct flight *flight = &state->flight[move.a];
         struct event event;
@@ -360,8 +354,8 @@ static void make_move(struct replay *self, struct move move, struct text *headin
     }
 }
 
-/* Takes the step with this number; 0 is the start.  Beyond the path's end its loop is repeated.
- * Returns whether it was a fault. */
+/* Replays step `number`; 0 is the initial state, and steps beyond the path repeat its loop.
+ * Returns true if the step was a fault. */
 static bool replay_step(struct replay *self, int number) {
     const struct explore_path *path = self->path;
     struct text heading = text_init(self->heading, sizeof self->heading);
@@ -376,7 +370,7 @@ static bool replay_step(struct replay *self, int number) {
     } else {
         struct move moves[MOVES_MAX];
         int at = number - 1;
-        /* Only a path with a loop is played beyond its length, so `loop_start` is not -1 here. */
+        /* Only a path with a loop is replayed beyond its length. */
         if (at >= path->length)
             at = path->loop_start + (at - path->loop_start) % (path->length - path->loop_start);
 
@@ -400,14 +394,13 @@ void explore_replay(const struct explore_path *path,
     for (int i = 1; i < LOOP_ROUNDS && length + period <= EXPLORE_PATH_MAX; i++)
         length += period;
 
-    /* a first pass finds the last fault, and the messages that are overtaken */
+    /* A first pass finds the last fault and the overtaken messages. */
     for (int i = 0; i <= length; i++) {
         if (replay_step(&replay, i))
             last_fault_step = i;
     }
 
-    /* The step marked `calm` is the one from which a violation of liveness is shown: the
-     * beginning of the loop if there is one, else the last fault. */
+    /* A liveness violation is shown from the start of the loop, or else from the last fault. */
     if (path->loop_start >= 0)
         last_fault_step = path->loop_start;
     for (int i = 0; i <= length; i++) {
@@ -421,8 +414,8 @@ void explore_replay(const struct explore_path *path,
     }
 }
 
-/* Cuts a path on which terms rise without end where they have risen by SHOWN_TERM_RISE since the
- * last fault: that is enough to show it. */
+/* Truncates a path with unbounded terms where they have risen by SHOWN_TERM_RISE since the last
+ * fault. */
 static void truncate_unbounded_terms(struct explore_path *path) {
     struct replay replay = { .path = path };
     uint32_t term_after_faults = 0; /* the highest term after the last fault */
@@ -443,44 +436,44 @@ static void truncate_unbounded_terms(struct explore_path *path) {
     }
 }
 
-/* ---- a shorter path ---- */
+/* ---- shrinking ---- */
 
 void explore_shrink(struct explore_result *result, const struct search_limits *limits) {
-    /* The search finds the nearest violation that its bounds allow.  But it may use faults that are
-     * not needed, and a path to a livelock is far from the shortest.  So search again with each
-     * bound as low as it goes, then with fewer nodes, and keep every path that is no longer than
-     * the last.  A walk comes from a ring that is too large for that: then the nodes go first. */
+    /* The search finds the shallowest violation within its bounds, but that may use unnecessary
+     * faults, and a path to a livelock is far from the shortest.  Search again with each bound as
+     * low as possible, then with fewer nodes, and keep every path that is no longer than the last.
+     * A walk comes from a ring too large for that, so its nodes are reduced first. */
     struct explore_path *best = &result->path;
     const enum property property = best->violation.property;
     const bool is_from_walk = best->is_from_walk;
     struct search_limits shrink_limits = *limits;
     shrink_limits.states_max = is_from_walk ? SHRINK_WALK_STATES : SHRINK_STATES_MAX;
-    shrink_limits.jobs = 1; /* the same path every time */
+    shrink_limits.jobs = 1; /* deterministic */
 
     /* Each round lowers one value: a bound on faults or, with `bound` outside their range, the
      * number of nodes.  A search that was large is not repeated. */
     for (int i = 0;
          i <= BOUND_COUNT && (is_from_walk || result->stats.states <= shrink_limits.states_max);
          i++) {
-        /* Start from the best path's bounds, less the faults that it left unused (only a walk
-         * notes any), and judge only the violated property: `properties` has a bit for each. */
+        /* Start from the best path's bounds minus its unused faults, and check only the violated
+         * property. */
         struct explore_config config = best->config;
         for (int k = 0; k < BOUND_COUNT; k++)
             config.bound[k] -= best->unused_faults[k];
         config.properties = UINT32_C(1) << property;
         config.checks_liveness = property_is_liveness(property);
 
-        /* For a walk, the first round (bound = -1) is that of the nodes; else the last one is.
-         * Values are tried from the lowest up, and the first that shows the violation is kept. */
+        /* The node count is lowered in the first round (bound = -1) for a walk, and otherwise in
+         * the last.  Values are tried in ascending order, and the first that shows the violation is
+         * kept. */
         const int bound = is_from_walk ? i - 1 : i;
         const bool nodes = bound < 0 || bound == BOUND_COUNT;
         uint8_t *value = nodes ? &config.elect.nodes : &config.bound[bound];
-        const int upper_bound =
-            *value + (bound < 0); /* as many nodes, with only the faults it used */
+        const int upper_bound = *value + (bound < 0); /* a walk also retries its own node count */
         for (*value = nodes ? NODES_MIN : 0; *value < upper_bound; ++*value) {
             struct explore_result attempt_result;
-            /* The timers depend on the number of nodes, so they are derived anew.  That fails if
-             * one is too long to be packed. */
+            /* The timers depend on the node count.  Deriving them fails if one is too long to
+             * pack. */
             if (!explore_configure(&config, EXPLORE_UNIT_US))
                 continue;
             if (!explore_run(&config, &shrink_limits, &attempt_result) || !attempt_result.violated)

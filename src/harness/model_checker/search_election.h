@@ -9,21 +9,21 @@
 #include "core/checker/violations.h"
 #include "core/trace/event.h"
 
-/* The model for search_run(); borrows the config. */
+/* Returns the model for search_run(), which borrows `config`. */
 struct model election_model(struct explore_config *config);
 
 enum { EXPLORE_PATH_MAX = 4096 };
 
-/* A counterexample: a start state, and for each step an index into the moves of its state. */
+/* A counterexample: an initial state and, for each step, an index into the enabled moves. */
 struct explore_path {
     struct explore_config config; /* explore_shrink() may lower its nodes and bounds */
     struct violation violation;
     uint32_t initial_index;
     int length;
-    int loop_start;           /* L1 (recovery): the moves from here on repeat for ever; or -1 */
-    bool has_unbounded_terms; /* L1 (recovery): terms rise without end */
-    bool is_from_walk;        /* found by a random walk: there may be a shorter one */
-    uint8_t unused_faults[BOUND_COUNT]; /* if so, the faults that it did not use */
+    int loop_start;           /* recovery violation: the moves from here on repeat forever; or -1 */
+    bool has_unbounded_terms; /* recovery violation: terms rise forever */
+    bool is_from_walk;        /* found by a random walk, so not necessarily shortest */
+    uint8_t unused_faults[BOUND_COUNT]; /* only for a walk */
     uint8_t move[EXPLORE_PATH_MAX];
 };
 
@@ -31,35 +31,35 @@ struct explore_result {
     struct search_stats stats;
     struct explore_liveness {
         bool is_checked;
-        uint64_t one_way_states; /* states that require a leader, but not that all acknowledge it */
-        uint64_t undecided_states; /* from which a path leaves the bounds */
+        uint64_t one_way_states;   /* require a leader, but not that all nodes acknowledge it */
+        uint64_t undecided_states; /* have a path that leaves the bounds */
         int ticks_max;             /* the longest recovery */
-        int bound_ticks;           /* what L1 (recovery) allows for it */
+        int bound_ticks;           /* the time allowed for that recovery */
     } liveness;
     bool violated;
     struct explore_path path; /* if violated */
 };
 
-/* Explores all states within the bounds and judges them.  Returns false if memory runs out;
- * reaching a limit is a result.  Beside a large search there are random walks; limits->progress can
- * see in *out what they have found.  The verdict is out->violated. */
+/* Explores and checks all states within the bounds.  Returns false if out of memory; reaching a
+ * limit is not an error.  Random walks run alongside a large search, and limits->progress can see
+ * their findings in *out.  The verdict is out->violated. */
 bool explore_run(const struct explore_config *config, const struct search_limits *limits,
                  struct explore_result *out);
 
-/* Replaces the path by a shorter one to the same property, with fewer faults or nodes, if a few
- * short searches find one. */
+/* Shrinks the counterexample with a few short searches for the same violation with fewer faults or
+ * nodes. */
 void explore_shrink(struct explore_result *result, const struct search_limits *limits);
 
 struct explore_step {
-    int number; /* 0: the start; beyond path->length: the loop is being repeated */
+    int number; /* 0: the initial state; beyond path->length: a repetition of the loop */
     int64_t now_us;
-    const char *heading; /* what happens, in words */
+    const char *heading; /* description of the move */
     const struct event *event;
     int event_count;
     bool ends_faults; /* the loop begins after this step; without a loop, it is the last fault */
 };
 
-/* Replays a path with all its events.  A loop is repeated beyond any bound on recovery.  `step` is
- * called with the events of each move. */
+/* Replays a path and calls `step` with the events of each move.  A loop is repeated until it
+ * exceeds any recovery bound. */
 void explore_replay(const struct explore_path *path,
                     void (*step)(void *context, const struct explore_step *step), void *context);

@@ -1,16 +1,16 @@
-/* L1 (recovery), judged on the graph of all states and fault-free moves, which are its edges.
+/* Checks recovery on the graph of all states, whose edges are the fault-free transitions.
  *
  * From every state that requires a leader, every fault-free path must reach a state from which
- * agreement lasts.  So the states that can still lose it ("unstable" ones) must not form a cycle,
- * and the longest path through them is the recovery time.
+ * agreement lasts.  So the states that can still lose agreement ("unstable" ones) must not form a
+ * cycle, and the longest path through them is the recovery time.
  *
- * One depth-first search finds all that.  It completes each strongly connected component after
- * those that it leads to (Tarjan, "Depth-first search and linear graph algorithms", 1972, section
- * 4), and needs one word for a state (Pearce, "A space-efficient algorithm for finding strongly
- * connected components", 2016).  The table has done its work, so its slots are these words.
+ * One depth-first search computes both.  It completes each strongly connected component after its
+ * successors (Tarjan, "Depth-first search and linear graph algorithms", 1972, section 4), and needs
+ * one status word per state (Pearce, "A space-efficient algorithm for finding strongly connected
+ * components", 2016).  The slots of the hash table are reused for these words.
  *
- * States are given by their numbers.  A place is a position on the stack, counted from 1.  A state
- * "leaves the bounds" if a move leads to one that cannot be stored, as when terms get too high.
+ * States are identified by number, and stack positions count from 1.  A state "leaves the bounds"
+ * if a transition leads to a state that cannot be stored, as when terms get too high.
  */
 #include "harness/model_checker/search_liveness.h"
 
@@ -21,7 +21,8 @@
 #include "harness/model_checker/search_election.h"
 #include "harness/model_checker/search_graph.h"
 
-/* A word is 0 at first, a frame's `low` while the state is on the stack, and then its result. */
+/* A state's status is 0 at first, its frame's lowlink while it is on the stack, and then DONE | its
+ * result. */
 #define DONE (UINT32_C(1) << 31)
 enum {
     UNSTABLE = 1 << 30,        /* can reach a leaderless state */
@@ -31,7 +32,6 @@ enum {
     TICKS = QUEUED - 1, /* the longest time until agreement lasts */
 };
 
-/* The word of a state: see DONE, above. */
 static uint32_t *status_of(const struct search *self, uint32_t state) {
     return search_at(self, ARRAY_SLOTS, state);
 }
@@ -40,8 +40,7 @@ static const struct state_liveness *liveness_of(const struct search *self, uint3
     return search_at(self, ARRAY_LIVENESS, state);
 }
 
-/* One of a state's edges.  A single edge is kept in the facts themselves, several in ARRAY_EDGES.
- */
+/* Returns one of a state's edges.  A single edge is stored inline, several in ARRAY_EDGES. */
 static struct edge edge_of(const struct search *self, const struct state_liveness *liveness,
                            uint32_t index) {
     if (liveness->edge_count == 1)
@@ -53,8 +52,8 @@ static struct dfs_frame *frame_at(const struct search *self, uint32_t position) 
     return search_at(self, ARRAY_FRAMES, position);
 }
 
-/* Puts a state on the stack at `position`, with the result that its own flags give.  caller is the
- * place from which it was reached, or 0.  Returns false at a limit. */
+/* Pushes a state at `position`, with the result implied by its own flags.  `caller` is the position
+ * from which it was reached, or 0.  Returns false at a limit. */
 static bool push(struct search *self, uint32_t position, uint32_t state, uint32_t caller) {
     const bool fits =
         position < self->block_count[ARRAY_FRAMES] * (BLOCK_BYTES / sizeof(struct dfs_frame));
@@ -69,11 +68,11 @@ static bool push(struct search *self, uint32_t position, uint32_t state, uint32_
     return true;
 }
 
-/* Stores the result of the states at these places, which are a strongly connected component:
- * what one of them can reach, all can.  Reports progress now and then. */
+/* Stores the shared result of the strongly connected component at positions `first` to `last`.
+ * Reports progress periodically. */
 static void finish_component(struct search *self, uint32_t first, uint32_t last) {
     uint32_t result = frame_at(self, first)->result;
-    /* Only the flags are merged.  Several states make a cycle, whose time means nothing. */
+    /* Merge only the flags.  Several states form a cycle, which has no meaningful time. */
     for (uint32_t i = first; i < last; i++)
         result |= frame_at(self, i + 1)->result & ~(uint32_t)TICKS;
     /* From a stable state agreement lasts already, so its recovery takes no time. */
@@ -88,17 +87,17 @@ static void finish_component(struct search *self, uint32_t first, uint32_t last)
     }
 }
 
-/* Gives a result to every state that can be reached from this one: Tarjan's algorithm, with a
- * stack of its own instead of recursion. */
+/* Computes the result of every state reachable from `root`, with an iterative version of Tarjan's
+ * algorithm. */
 static void visit_from(struct search *self, uint32_t root) {
-    uint32_t top = 1; /* the last place that is in use */
-    /* `position` is the frame being worked on, and 0 once the root has returned.  A frame stays on
-     * the stack after it has returned, until its component is complete. */
+    uint32_t top = 1; /* the last position in use */
+    /* `position` is the current frame, and 0 once the root has returned.  A frame that has returned
+     * stays on the stack until its component is complete. */
     for (uint32_t position = push(self, top, root, 0) ? top : 0; position != 0 && !self->stop;) {
         struct dfs_frame *frame = frame_at(self, position);
         const struct state_liveness *liveness = liveness_of(self, frame->state);
-        /* Publish `low` as the state's word, which marks it as on the stack.  `status` is then 0
-         * after the loop only if an edge leads to an unvisited state. */
+        /* Mark the state as on the stack.  After the loop, `status` is 0 only if an edge leads to
+         * an unvisited state. */
         uint32_t status = *status_of(self, frame->state) = frame->lowlink;
         struct edge edge = { 0 };
 
@@ -106,7 +105,7 @@ static void visit_from(struct search *self, uint32_t root) {
             edge = edge_of(self, liveness, frame->next_edge);
             status = *status_of(self, edge.to);
             if (status == 0)
-                break; /* this edge is looked at again afterwards */
+                break; /* this edge is revisited afterwards */
             /* The edge leads to a state that is still on the stack, so it closes a cycle. */
             if ((status & DONE) == 0) {
                 frame->result |= ON_CYCLE;
@@ -131,7 +130,7 @@ static void visit_from(struct search *self, uint32_t root) {
         }
 
         *status_of(self, frame->state) = frame->lowlink;
-        /* It reaches nothing below itself, so it and all above it are one component. */
+        /* The state is the root of a component that comprises all frames above it. */
         if (frame->lowlink == position) {
             finish_component(self, position, top);
             top = position - 1;
@@ -168,8 +167,8 @@ static uint32_t find_slowest(const struct search *self, struct explore_liveness 
             slowest = state;
         }
 
-        /* Keep the longest recovery, and of equally long ones that with the lowest bound.  It is
-         * the result only while no state exceeds its bound. */
+        /* Keep the longest recovery, breaking ties by the lowest bound.  It is the result only
+         * while no state exceeds its bound. */
         if (ticks < stats->ticks_max || (ticks == stats->ticks_max && bound >= tightest))
             continue;
 
@@ -182,10 +181,9 @@ static uint32_t find_slowest(const struct search *self, struct explore_liveness 
     return slowest;
 }
 
-/* Returns a state on a cycle of unstable ones, one that leaves the bounds, or STATE_NONE.  The
- * clearest example is a leaderless state near the start that returns to itself.
- * races: leaving the bounds without a fault counts as a livelock.  Sets out->kind if it finds a
- * state. */
+/* Returns a state on a cycle of unstable states, or with reports_unbounded_terms one that leaves
+ * the bounds, and sets out->kind.  Prefers a shallow leaderless state on a cycle, as the clearest
+ * example.  Returns STATE_NONE if there is none. */
 static uint32_t find_livelock(const struct search *self, bool reports_unbounded_terms,
                               struct livelock *out) {
     uint32_t first = STATE_NONE;
@@ -198,8 +196,7 @@ static uint32_t find_livelock(const struct search *self, bool reports_unbounded_
             return state;
         }
 
-        /* Otherwise the first state that loops or races is kept, while the search for a
-         * leaderless one goes on. */
+        /* Otherwise keep the first match, and continue to look for a leaderless one. */
         if (first != STATE_NONE ||
             !(loops || (reports_unbounded_terms && (flags & STATE_EXITS_BOUNDS) != 0)))
             continue;
@@ -213,11 +210,11 @@ static uint32_t find_livelock(const struct search *self, bool reports_unbounded_
 
 /* ---- the counterexample ---- */
 
-/* Finds the shortest cycle through the state at place 1, breadth first, with the stack as its
- * queue.  Returns the place where the cycle ends, whose callers lead back, or 0 at a limit. */
+/* Finds the shortest cycle through the state at position 1, breadth first, using the stack as the
+ * queue.  Returns the position where the cycle ends, whose callers lead back, or 0 at a limit. */
 static uint32_t find_cycle(struct search *self) {
-    /* The state is on a cycle of unstable states, so the queue cannot run out before it is met
-     * again.  It is not marked as QUEUED at first, for that very reason. */
+    /* The state is on a cycle of unstable states and is not marked QUEUED, so it is reached again
+     * before the queue runs out. */
     for (uint32_t position = 1, last = 1;; position++) {
         const struct state_liveness *liveness = liveness_of(self, frame_at(self, position)->state);
         for (uint32_t i = 0; i < liveness->edge_count; i++) {
@@ -234,12 +231,12 @@ static uint32_t find_cycle(struct search *self) {
     }
 }
 
-/* Pushes the slowest path from the state at place 1 to lasting agreement: at each state it takes
- * the edge that accounts for all its time.  Returns the last place, or 0 at a limit. */
+/* Pushes the slowest path from the state at position 1 to lasting agreement.  Returns the last
+ * position, or 0 at a limit. */
 static uint32_t follow_slowest(struct search *self) {
     uint32_t position = 1, state = frame_at(self, 1)->state;
     for (uint32_t i = 0; (*status_of(self, state) & UNSTABLE) != 0;) {
-        /* No edge accounts for its time, as when it has none: the path ends here. */
+        /* No edge accounts for the state's time, so the path ends here. */
         if (i == liveness_of(self, state)->edge_count)
             break;
 
@@ -258,23 +255,22 @@ static uint32_t follow_slowest(struct search *self) {
     return position;
 }
 
-/* Builds the counterexample: the path to the state, and from there round its cycle or along its
- * slowest recovery, as out->kind says.  Returns false at a limit, or if memory runs out. */
+/* Builds the counterexample: the path to `state`, followed by its cycle or its slowest recovery,
+ * depending on out->kind.  Returns false at a limit or if out of memory. */
 static bool build_counterexample(struct search *self, uint32_t state, struct livelock *out) {
     struct search_path *path = &out->path;
     if (!search_path(self, state, path) || !push(self, 1, state, 0))
         return false;
 
-    /* The steps from `fault_free_from` on are fault-free, and those from `loop_start` on repeat.  A
-     * race needs no more steps: this state leaves the bounds. */
+    /* Unbounded terms need no more steps: this state leaves the bounds. */
     out->fault_free_from = path->length;
     if (out->kind == LIVELOCK_UNBOUNDED_TERMS)
         return true;
     if (out->kind != LIVELOCK_SLOW)
         out->loop_start = (int)out->fault_free_from;
 
-    /* The further steps are the frames from `end` back to place 1, by their callers.  They are
-     * counted, and then their fingerprints are appended from the last to the first. */
+    /* The further steps are the chain of callers from `end` back to position 1.  Count them, then
+     * append their fingerprints in reverse. */
     const uint32_t end = out->kind == LIVELOCK_SLOW ? follow_slowest(self) : find_cycle(self);
     for (uint32_t at = end; at > 1; at = frame_at(self, at)->caller)
         path->length++;
@@ -291,12 +287,12 @@ static bool build_counterexample(struct search *self, uint32_t state, struct liv
 
 void search_liveness(struct search *self, bool reports_unbounded_terms,
                      struct explore_liveness *stats, struct livelock *out) {
-    /* loop = -1: nothing repeats.  The table's slots are cleared to serve as the words. */
+    /* Clear the hash table, to reuse its slots as status words. */
     *out = (struct livelock){ .loop_start = -1 };
     for (uint32_t i = 0; i < self->block_count[ARRAY_SLOTS]; i++)
         memset(self->block[ARRAY_SLOTS][i], 0, BLOCK_BYTES);
 
-    /* most moves lead to a later state, so from the end the stack stays low */
+    /* Most transitions lead to a later state, so starting from the end keeps the stack shallow. */
     for (uint32_t state = self->reserved[ARRAY_FINGERPRINTS]; state-- > 0 && !self->stop;) {
         if (*status_of(self, state) == 0)
             visit_from(self, state);
@@ -312,8 +308,7 @@ void search_liveness(struct search *self, bool reports_unbounded_terms,
         stats->bound_ticks = liveness_of(self, worst)->bound_ticks;
 
     stats->is_checked = out->kind == LIVELOCK_NONE || build_counterexample(self, worst, out);
-    /* build_counterexample() has failed without reaching a limit of the search, so an allocation
-     * has failed. */
+    /* A failure without a search limit means that an allocation failed. */
     if (!stats->is_checked && !self->stop)
         self->stats.limit = LIMIT_MEMORY;
 }

@@ -1,4 +1,4 @@
-/* Judging L1 (recovery) on the graph of a finished search. */
+/* Checks the recovery property on the state graph of a finished search. */
 #pragma once
 
 #include <stdbool.h>
@@ -8,7 +8,7 @@
 #include "harness/model_checker/search_election.h"
 #include "harness/model_checker/search_graph.h"
 
-/* How L1 (recovery) fails. */
+/* A counterexample to recovery. */
 struct livelock {
     enum {
         LIVELOCK_NONE,
@@ -17,12 +17,13 @@ struct livelock {
         LIVELOCK_LEADERLESS,      /* a cycle through a state without a leader */
         LIVELOCK_UNSTABLE,        /* a cycle after which agreement can still be lost */
     } kind;
-    struct search_path path;  /* the caller frees its fingerprints, whatever the kind */
+    struct search_path path;  /* the caller frees its fingerprints, for every kind */
     uint32_t fault_free_from; /* the steps from here on are fault-free */
-    int loop_start;           /* those from here on repeat; -1: none */
+    int loop_start;           /* the steps from here on repeat; -1: none */
 };
 
-/* Judges L1 (recovery) after a complete search with records_edges.  races: leaving the bounds is a
- * livelock.  At a limit it judges nothing, and sets self->stats.limit. */
+/* Checks recovery after a complete search with records_edges.  With reports_unbounded_terms,
+ * leaving the bounds counts as a livelock.  At a limit, checks nothing and sets
+ * self->stats.limit. */
 void search_liveness(struct search *self, bool reports_unbounded_terms,
                      struct explore_liveness *stats, struct livelock *out);

@@ -1,9 +1,9 @@
-/* Judging a state of the model checker: safety by the judge of traces, and for L1 (recovery)
- * whether a leader is required and how soon.
+/* Checks model states: safety with the trace checker and, for recovery, whether a leader is
+ * required and how soon.
  *
- * The judge of traces remembers a run's history, but a state must be small.  So a judge is rebuilt
- * from the state before a move, and the little that it must not forget is copied back afterwards:
- * voters, memberships and grants (which node got a lease in which term).
+ * The trace checker keeps a run's history, but a state must be small.  So a checker is rebuilt from
+ * the state before each move, and the history it needs is copied back afterwards: voters,
+ * memberships and grants (which node got a lease in which term).
  */
 #include "harness/model_checker/state_checker.h"
 
@@ -28,16 +28,16 @@
 #include "core/trace/property.h"
 #include "runtime/session/subject_builtin.h"
 
-/* Does the node hold an unexpired lease, by its own clock?  A dead node is a follower, and so
- * holds none. */
+/* Returns true if the node holds an unexpired lease by its own clock.  A down node is a
+ * follower. */
 static bool holds_lease(const struct explore_state *state, uint8_t node) {
     return elect_is_leader(&state->node[node].elect, local_us(state, node));
 }
 
 /* ---- safety ---- */
 
-/* Tells the judge that a heartbeat which exists was sent by its origin, as S6 (known leader)
- * asks.  explore_forges_heartbeat() holds every step to that. */
+/* Records that an existing heartbeat was sent by its origin, as known leader requires.
+ * explore_forges_heartbeat() verifies this for every step. */
 static void restore_heartbeat(struct safety_checker *checker, const struct message *message) {
     if (message->kind != MESSAGE_HEARTBEAT)
         return;
@@ -48,8 +48,8 @@ void state_checker_restore(struct safety_checker *checker, const struct explore_
     const struct elect_config *config = &state->config->elect;
     const struct grants *grants = &state->grants;
     const bool uses_active_list = config->policy == QUORUM_ACTIVE;
-    /* Only the part of the judge that a ring of this size uses is cleared.  Without an active
-     * list all nodes are members, and the membership stays at its first version. */
+    /* Clear only the part of the checker that a ring of this size uses.  Without an active list,
+     * all nodes are members and the membership stays at its first version. */
     memset(checker, 0, safety_checker_bytes(config->nodes));
     checker->nodes = config->nodes;
     checker->policy = config->policy;
@@ -58,7 +58,7 @@ void state_checker_restore(struct safety_checker *checker, const struct explore_
     checker->granted_term = grants->highest_term;
     checker->granted_node = grants->highest_node;
 
-    /* a node that is granted a lease writes at once, so the fence is at least its term */
+    /* A node writes as soon as it is granted a lease, so the fence is at least its term. */
     checker->fence_node = grants->highest_node;
     checker->fence_token = state->fence.highest_token > grants->highest_term
                                ? state->fence.highest_token
@@ -82,8 +82,6 @@ void state_checker_restore(struct safety_checker *checker, const struct explore_
 
         if (node->has_pending_write)
             term_set_add(&checked_node->write_terms, node->write_term);
-        /* `voters` is who has voted for this node in its current term; the loop ends after the
-         * last. */
         for (uint8_t voter = 0; node->voters.bits >> voter != 0; voter++) {
             if (!set_has(node->voters, voter))
                 continue;
@@ -100,10 +98,10 @@ void state_checker_restore(struct safety_checker *checker, const struct explore_
         term_set_add(&checker->node[grants->v[i].node].led_terms, grants->v[i].term);
 }
 
-/* Can another node still be granted this term, or an older one? */
+/* Returns true if a node other than `node` can still be granted this term or an older one. */
 static bool is_term_contestable(const struct explore_state *state, uint32_t term, uint8_t node) {
     const struct elect_config *config = &state->config->elect;
-    /* With either of these rules broken, a node's term may fall, so no term is ever closed. */
+    /* With either of these rules broken, a node's term may decrease. */
     if (rule_is_broken(config->broken, RULE_STABLE_STORAGE))
         return true;
     if (rule_is_broken(config->broken, RULE_TERM_ORDER))
@@ -111,7 +109,7 @@ static bool is_term_contestable(const struct explore_state *state, uint32_t term
 
     for (uint8_t i = 0; i < config->nodes; i++) {
         const struct elect *elect = &state->node[i].elect;
-        /* a follower can only be elected in a later term than its own */
+        /* A follower can only be elected in a later term than its own. */
         const uint32_t lowest = elect->hard_state.term + (elect->role == ROLE_FOLLOWER ? 1 : 0);
         if (i != node && lowest <= term)
             return true;
@@ -120,15 +118,15 @@ static bool is_term_contestable(const struct explore_state *state, uint32_t term
     return false;
 }
 
-/* Copies into the state what the judge knows and the nodes do not. */
+/* Copies the checker's history variables into the state. */
 static void save_history(const struct safety_checker *checker, struct explore_state *state) {
     struct grants *grants = &state->grants;
     grants->count = 0;
     for (uint8_t at = 0; at < checker->nodes; at++) {
         struct explore_node *node = &state->node[at];
         const struct elect *elect = &node->elect;
-        /* Only a running lease has a membership that it was counted by, and only a candidate or
-         * leader has voters.  Clearing the rest makes more states equal. */
+        /* Only a valid lease has a membership, and only a candidate or leader has voters.  Clearing
+         * the rest merges more states. */
         node->members = holds_lease(state, at) ? checker->node[at].members : SET_EMPTY;
         node->voters = SET_EMPTY;
 
@@ -138,18 +136,17 @@ static void save_history(const struct safety_checker *checker, struct explore_st
             node->voters = set_with(node->voters, i);
         }
 
-        /* A grant is forgotten when nothing can conflict with it; but not while its leader may
-         * renew it, because that is not a new grant. */
+        /* Discard a grant once nothing can conflict with it, but not while its leader may renew it,
+         * since a renewal is not a new grant. */
         const struct term_set led = checker->node[at].led_terms;
 
-        /* Bit `age` of the set's mask stands for the term that is so far below its top. */
+        /* Bit `age` of the mask stands for the term led.top - age. */
         for (uint32_t age = 0; age < 64 && led.mask >> age != 0; age++) {
             const uint32_t term = led.top - age;
             const bool renews = elect->role == ROLE_LEADER && elect->hard_state.term == term;
             if ((led.mask >> age & 1) == 0 || !(renews || is_term_contestable(state, term, at)))
                 continue;
 
-            /* A state with more grants than it can hold is marked as unusable. */
             state->overflow |= grants->count == GRANTS_MAX;
             if (state->overflow)
                 return;
@@ -174,7 +171,7 @@ bool state_checker_check_move(struct safety_checker *checker, struct explore_sta
     found.count = 0;
     for (int i = 0; i < log->count; i++)
         safety_checker_event(checker, &log->event[i], &found);
-    /* A forged heartbeat has no event of its own: the step that sent it has set this flag. */
+    /* A forged heartbeat has no event, only this flag. */
     if (log->has_forged_heartbeat) {
         found.t_us = state->now_us;
         violations_add(&found, PROPERTY_KNOWN_LEADER,
@@ -197,12 +194,12 @@ bool state_checker_check_move(struct safety_checker *checker, struct explore_sta
 
 /* ---- liveness ---- */
 
-/* The awake nodes that are connected to `node`, if they are cleanly cut off from all other awake
- * nodes; else the empty set. */
+/* Returns the running nodes that are connected to `node` if they are cleanly partitioned from all
+ * other running nodes, or else the empty set. */
 static struct node_set component_of(const struct explore_state *state, struct node_set running,
                                     uint8_t node) {
     const struct node_set component = set_minus(running, state->blocked[node]);
-    /* Every node inside must reach exactly the island, and no node outside may reach into it. */
+    /* Every node inside must reach exactly the component, and no node outside may reach into it. */
     for (uint8_t i = 0; i < state->config->elect.nodes; i++) {
         if (!set_has(running, i))
             continue;
@@ -218,7 +215,6 @@ static struct node_set component_of(const struct explore_state *state, struct no
     return component;
 }
 
-/* Do all these nodes acknowledge the leader? */
 static bool is_acknowledged(const struct explore_state *state, uint8_t leader,
                             struct node_set among) {
     for (uint8_t i = 0; i < state->config->elect.nodes; i++) {
@@ -247,8 +243,7 @@ enum agreement state_checker_agreement(const struct explore_state *state) {
             leaders = set_with(leaders, i);
     }
 
-    /* The first island with a quorum of the members decides.  Its leader must be one of its
-     * nodes. */
+    /* The first component with a quorum of the members decides.  It must contain its leader. */
     for (uint8_t i = 0; i < nodes; i++) {
         const struct node_set component =
             set_has(running, i) ? component_of(state, running, i) : SET_EMPTY;
@@ -265,14 +260,15 @@ enum agreement state_checker_agreement(const struct explore_state *state) {
         return AGREEMENT_MISSING;
     }
 
-    /* Do some awake nodes make a quorum and all reach each other both ways? */
+    /* A leader is required only if a quorum of running nodes is connected in both directions. */
     if (!quorum_is_connected(policy, nodes, members, running, state->blocked))
         return AGREEMENT_NOT_REQUIRED;
 
     return set_is_empty(leaders) ? LEADER_MISSING : LEADER_PRESENT;
 }
 
-/* Has a leader that all acknowledge just resigned, with nothing else going on? */
+/* Returns true if a leader that all nodes acknowledge has just resigned, and nothing else is
+ * pending. */
 static bool is_handing_over(const struct explore_state *state) {
     const struct elect_config *config = &state->config->elect;
     const struct flight *flight = &state->flight[0];
@@ -303,9 +299,8 @@ int state_checker_recovery_ticks(const struct explore_state *state) {
         is_handing_over(state) ? timers_handover_us(timers) : timers_recovery_us(timers);
 
     const struct node_set all = set_all(state->config->elect.nodes);
-    /* As in a trace, cuts that do not split the ring cleanly may split the votes once.  Only
-     * cuts of single links (BOUND_CUTS) can be like that; the test is whether node 0 lies in an
-     * island. */
+    /* As in a trace, cuts that do not partition the ring cleanly may split the vote once.  Only
+     * cuts of single links (BOUND_CUTS) can do that. */
     if (state->config->bound[BOUND_CUTS] > 0 && set_is_empty(component_of(state, all, 0)))
         bound_us = timers_partial_partition_recovery_us(timers);
     if (state->config->elect.policy == QUORUM_ACTIVE) { /* the list may still have to change */

@@ -1,9 +1,10 @@
-/* Random walks through the states of the built-in election, beside the search.
+/* Random walks through the states of the built-in election.
  *
- * With many faults, a breadth-first search runs out of memory before the first leader is elected.
- * A walk gets deep at once.  It proves nothing, but what it finds is real: it makes the moves of
- * the search, under the same judges.  Each walk uses only some kinds of fault (Groce and others,
- * "Swarm testing", 2012).  Steps are counted, not timed, so the walks are the same in every run.
+ * With many faults, a breadth-first search runs out of memory before the first leader is elected,
+ * while a walk gets deep immediately.  A walk proves nothing, but its violations are real: it uses
+ * the same moves and checkers as the search.  Each walk uses only some kinds of fault (Groce and
+ * others, "Swarm testing", 2012).  Walks are budgeted in steps, not time, so they are
+ * deterministic.
  */
 #include "harness/model_checker/walks.h"
 
@@ -25,15 +26,15 @@
 
 enum {
     WALK_STEPS_MAX = 600,
-    TRANSITIONS_PER_STEP = 64, /* transitions of the search for each step of a walk */
-    AHEAD_MIN = 1 << 20,       /* transitions: a search with fewer answers soon enough by itself */
-    AHEAD_MAX = 1 << 25,       /* walks get no further ahead of the search: half a second */
+    TRANSITIONS_PER_STEP = 64, /* search transitions per walk step */
+    AHEAD_MIN = 1 << 20,       /* a search with fewer transitions finishes soon enough by itself */
+    AHEAD_MAX = 1 << 25,       /* maximum lead over the search, in transitions: half a second */
 };
 #define REPAIRS (1u << MOVE_REVIVE | 1u << MOVE_RESUME | 1u << MOVE_HEAL)
 
-/* Draws the next move and returns its index.  Of the faults in `kinds` (a bit for each enum
- * move_kind) first a kind is drawn, then a move: there are many more cuts than kills.  If there
- * is none, it is a move that needs no new fault. */
+/* Draws the next move and returns its index.  Among the faults in `kinds` (a bit per enum
+ * move_kind), draws a kind first and then a move, since there are many more cuts than kills.  Falls
+ * back to a move that needs no new fault. */
 static uint8_t choose_move(struct rng *rng, const struct move *moves, int count, uint32_t kinds) {
     const uint64_t order = rng_next(rng);
     uint32_t best = 0;
@@ -54,15 +55,14 @@ static uint8_t choose_move(struct rng *rng, const struct move *moves, int count,
     return (uint8_t)best;
 }
 
-/* L1 (recovery) along one path: the bound that ends first, of all states since the last fault. */
+/* The earliest recovery deadline of all states on a path since its last fault. */
 struct recovery {
     int64_t from_us, until_us;
-    int64_t last_disagreement_us; /* the last moment without agreement */
+    int64_t last_disagreement_us;
 };
 
-/* Updates the deadline of recovery after a move; `is_fault` says that the move was one, which
- * starts it anew.  Returns true, with the violation in *out, if agreement is missing after the
- * deadline. */
+/* Updates the recovery deadline after a move; a fault resets it.  Returns true, with the violation
+ * in *out, if agreement is missing after the deadline. */
 static bool is_too_slow(struct recovery *self, const struct explore_state *state, bool is_fault,
                         struct violation *out) {
     const int64_t now_us = state->now_us, tick_us = state->config->tick_us;
@@ -89,27 +89,26 @@ static bool is_too_slow(struct recovery *self, const struct explore_state *state
     return true;
 }
 
-/* Makes one random walk of at most steps_max moves, with pauses between its faults, and records
- * it in *path.  Returns whether it violates something.  Else it ends when the ring has come to
- * rest: a leader has been agreed for longer than a vote lasts. */
+/* Runs one random walk of at most steps_max moves, with quiet periods between faults, and records
+ * it in *path.  Returns true on a violation.  Otherwise the walk ends when the ring is quiescent: a
+ * leader has been agreed for longer than a vote lasts. */
 static bool walk(struct rng *rng, struct explore_path *path, int steps_max) {
     const struct explore_config *config = &path->config;
     struct explore_state state;
     struct move_log log;
-    /* Only the events that the judge needs are logged. */
     log.logs_all = false;
     path->initial_index = rng_below(rng, (uint32_t)explore_initial_state_count(config));
     explore_initial_state(&state, config, path->initial_index, &log);
     reduce_normalize(&state);
 
-    /* Each kind of fault is in this walk with a chance of one half; repairs always are.  The
-     * numbers for pauses here and below are only a choice of how to spread the faults. */
+    /* Each kind of fault is enabled with probability 1/2; repairs always are.  The lengths of the
+     * quiet periods are arbitrary. */
     struct recovery recovery = { .until_us = TIME_NEVER };
     uint32_t kinds = (uint32_t)rng_next(rng) | REPAIRS;
     int quiet_steps = (int)rng_below(rng, 40); /* steps until the next fault */
     for (path->length = 0; path->length < steps_max; quiet_steps--) {
-        /* A ring at rest ends the walk if no more faults may come, or if the pause is over and
-         * none was possible: a fault would have begun a new pause. */
+        /* A quiescent ring ends the walk if no more faults are enabled, or if the quiet period
+         * ended without a fault being possible. */
         const bool is_quiescent =
             state.now_us - recovery.last_disagreement_us > config->elect.timers.vote_timeout_us;
         if (is_quiescent && (quiet_steps < 0 || kinds == 0))
@@ -121,8 +120,7 @@ static bool walk(struct rng *rng, struct explore_path *path, int steps_max) {
         const int count = explore_enabled_moves(&state, moves);
         const uint8_t at = choose_move(rng, moves, count, quiet_steps > 0 ? 0 : kinds);
         path->move[path->length++] = at;
-        /* The judge is rebuilt from the state before each move.  The faults that stay unused are
-         * noted for shrinking the path. */
+        /* Record the unused faults, for shrinking. */
         state_checker_restore(&checker, &state);
         explore_apply(&state, moves[at], &log);
         memcpy(path->unused_faults, state.faults_left, sizeof path->unused_faults);
@@ -138,11 +136,11 @@ static bool walk(struct rng *rng, struct explore_path *path, int steps_max) {
         if (moves[at].kind <= MOVE_TICK_LATE)
             continue;
 
-        /* After a fault or a repair comes a pause of up to 2, 4, 8, 16 or 32 steps. */
+        /* A fault or repair is followed by up to 2, 4, 8, 16 or 32 quiet steps. */
         recovery.last_disagreement_us = state.now_us;
         quiet_steps = 1 + (int)rng_below(rng, 2u << rng_below(rng, 5));
         if (rng_below(rng, 8) == 0)
-            kinds = 0; /* what is broken now stays so */
+            kinds = 0; /* no more faults or repairs */
     }
 
     return false;
@@ -171,7 +169,7 @@ bool walks_simulate(void *context, const struct search_stats *stats) {
         const bool first = !result->violated;
         const bool found =
             walk(&self->rng, &path, first ? WALK_STEPS_MAX : result->path.length - 1);
-        /* The start counts as a step, so that even empty walks use up the share. */
+        /* Count the initial state, so that even empty walks use up the budget. */
         self->steps += (uint64_t)path.length + 1;
         if (!found)
             continue;

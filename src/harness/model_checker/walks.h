@@ -1,4 +1,4 @@
-/* Random walks, which look for deep violations beside the search. */
+/* Random walks that look for deep violations alongside the search, like TLC's simulation mode. */
 #pragma once
 
 #include <stdbool.h>
@@ -9,13 +9,14 @@
 #include "core/base/rng.h"
 
 struct walks {
-    struct explore_result *result; /* borrowed; gets the shortest violating walk */
+    struct explore_result *result; /* borrowed; receives the shortest violating walk */
     bool (*interrupted)(void);     /* may be NULL */
     struct rng rng;
-    uint64_t steps, transitions; /* of all walks; of the search, when the last level began */
+    /* Steps of all walks; transitions of the search when the last level began. */
+    uint64_t steps, transitions;
 };
 
-/* A model's `scout`: walks as far as the growth of the search warrants.  `walks` is a struct walks.
- * Returns true when it finds the first violation.  Once one has found a violation, only shorter
- * ones are tried. */
+/* The simulate() callback of a model; `walks` is a struct walks.  Runs walks in proportion to the
+ * growth of the search.  Returns true when it finds the first violation; later calls try only
+ * shorter walks. */
 bool walks_simulate(void *walks, const struct search_stats *stats);

@@ -1,5 +1,4 @@
-/* The cache of answers of the model checker.  It asks the programs that play the nodes what they
- * answer to each input, and remembers that for the search. */
+/* Queries node programs and caches their responses for the model checker. */
 #include "harness/program_model/cache.h"
 
 #include <stdlib.h>
@@ -29,21 +28,22 @@
 
 enum {
     FIRST_ENTRIES = 1024,
-    SUBSETS_MAX = 6,    /* of up to so many messages any subset may leave; of more, any prefix */
+    /* Up to this many messages, a crash may leave any subset sent; beyond, any prefix. */
+    SUBSETS_MAX = 6,
     RANDOM_STEPS = 100, /* in cache_verify() */
-    SEED_TRIALS = 500,  /* answers that cache_depends_on_seed() asks for, at least */
+    SEED_TRIALS = 500,  /* minimum number of queries in cache_depends_on_seed() */
     LATER_MS = 1000000000,
 };
 
-/* Of the answers of a kind, so many at the beginning are asked twice, and then one in so many. */
+/* Sampling rates: the first *_SAMPLES queries of a kind are repeated, then one in *_ONE_IN. */
 enum { CLOCK_SAMPLES = 64, CLOCK_ONE_IN = 64, INIT_SAMPLES = 4, INIT_ONE_IN = 256 };
 
-/* Seeds that differ are multiples of this: 2^4 * 3^2 * 5^3 * 7 * 11 * 13.  So a seed that serves as
- * a unique number is unique, while `150 + seed % 150` stays what it is with 0. */
+/* Distinct seeds are multiples of SEED_UNIT = 2^4 * 3^2 * 5^3 * 7 * 11 * 13.  A seed used as a
+ * unique number is then unique, while `150 + seed % 150` has the same value as with seed 0. */
 enum { SEED_UNIT = 18018000, SEEDS_OF_NODE = 23 };
-/* In the exhaustive search with a clock, the seeds of neighbours are so far apart.  Equal timeouts
- * would make all nodes candidates at once, and there are too many orders of that to get any
- * further. The random runs have tried it. */
+/* Distance between the seeds of adjacent nodes in the timed exhaustive search.  Equal timeouts
+ * would make all nodes candidates simultaneously, which has too many interleavings to get past.
+ * The random runs cover that case. */
 enum { SEED_STAGGER = 50 };
 _Static_assert(1LL * SEED_UNIT * SEEDS_OF_NODE * EXPLORE_NODES_MAX <= INT32_MAX,
                "a seed is an int");
@@ -64,7 +64,7 @@ void *cache_check_allocation(struct cache *self, void *memory) {
 }
 
 uint32_t cache_index_add(struct cache *self, struct index *index, uint64_t key, uint32_t number) {
-    /* The table is doubled whenever it would get more than half full. */
+    /* Double the table before it gets more than half full. */
     const struct index old = *index;
     const uint32_t size = old.entry == NULL ? 0 : old.mask + 1;
     if (old.entry == NULL || 2 * (old.count + 1) > size) {
@@ -85,7 +85,6 @@ uint32_t cache_index_add(struct cache *self, struct index *index, uint64_t key, 
     return number;
 }
 
-/* Frees what a step owns, but not the step itself. */
 static void free_step(struct step *step) {
     if (!step->shares_response)
         response_free(&step->response);
@@ -111,9 +110,8 @@ void cache_close(struct cache *self) {
 
 /* ---- JSON values and local states ---- */
 
-/* Copies a JSON value to `out` without its blanks.  Unless `rename` is NULL, the name of each
- * node n is replaced by that of rename[n].  Returns a fingerprint of the copy; it is a sum over
- * the members, so the order of an object's keys does not matter. */
+/* Copies a JSON value to `out` without whitespace, renaming nodes as in cache_intern_value().
+ * Returns a fingerprint of the copy that does not depend on the order of object keys. */
 static uint64_t copy_json(const struct cache *self, const char *value, const uint8_t *rename,
                           struct text *out) {
     const enum json_type type = json_type_of(value);
@@ -124,8 +122,7 @@ static uint64_t copy_json(const struct cache *self, const char *value, const uin
         text_add_char(out, type == JSON_OBJECT ? '{' : '[');
 
         for (uint64_t i = 0; json_next(&value, &member); i++) {
-            /* A member is hashed with its name or, in a list, where the order matters, its
-             * position. */
+            /* Hash a member with its key, or a list element with its position. */
             uint64_t pair[2] = { i, 0 };
             if (i > 0)
                 text_add_char(out, ',');
@@ -143,15 +140,14 @@ static uint64_t copy_json(const struct cache *self, const char *value, const uin
     }
 
     const bool string = type == JSON_STRING;
-    /* program_peer_name() is what the programs call a node.  Any string that equals such a name,
-     * also a key, is taken to mean that node. */
+    /* Any string or key that equals a node's name is treated as a reference to that node. */
     for (uint8_t node = 0; string && rename != NULL && node < self->header->elect.nodes; node++) {
         if (json_string_equals(value, program_peer_name(self->header, node).data))
             text_addf(out, "\"%s\"", program_peer_name(self->header, rename[node]).data);
     }
 
-    /* Unless it was renamed above, the value is copied as it is.  json_length() needs something
-     * to follow a number or literal, which here may be the whole text. */
+    /* Copy the value unless it was renamed above.  json_length() cannot be used for a number or
+     * literal at the end of the text. */
     if (out->length == start)
         text_add_n(out, value, string ? json_length(value) : strcspn(value, ",]} \t\r\n"));
 
@@ -160,7 +156,7 @@ static uint64_t copy_json(const struct cache *self, const char *value, const uin
 
 uint16_t cache_intern_value(struct cache *self, const char *json, const uint8_t *rename) {
     struct text text = text_init(self->line, sizeof self->line);
-    /* Values with equal fingerprints are taken to be equal; their texts are not compared. */
+    /* Values with equal fingerprints are assumed equal. */
     const uint64_t key = copy_json(self, json, rename, &text);
     const uint32_t known = index_find(&self->value_index, key);
     if (known != 0)
@@ -182,14 +178,13 @@ uint16_t cache_intern_value(struct cache *self, const char *json, const uint8_t 
 }
 
 uint16_t cache_set_with(struct cache *self, uint16_t set, uint16_t value, bool is_exclusive) {
-    /* A set is a list in falling order, so equal sets get one number. */
+    /* A set is a list in descending order, so equal sets share an id. */
     const uint32_t key = (uint32_t)set << 16 | value;
     const struct value_set old = self->set[set];
     uint16_t with = old.highest == value ? set : (uint16_t)index_find(&self->set_index, key);
     if (with != 0 || !is_exclusive || self->err != ERR_NONE)
         return with;
 
-    /* Keep the order: a lower value is inserted into the rest, and the highest put on top again. */
     if (old.highest > value) {
         with = cache_set_with(self, cache_set_with(self, old.rest, value, true), old.highest, true);
     } else {
@@ -218,8 +213,8 @@ uint16_t cache_intern_local(struct cache *self, const struct local *local) {
     return (uint16_t)cache_index_add(self, &self->local_index, key, self->local_count);
 }
 
-/* Returns the local state of a node that does not run: it has only its stored value, and the
- * part of its reports that outlasts a crash. */
+/* Returns the local state of a crashed node: its stored value and the reported fields that survive
+ * a crash. */
 static uint16_t crashed_local(struct cache *self, uint8_t node, struct reported_state reported,
                               uint16_t stored) {
     struct local dead;
@@ -238,12 +233,11 @@ uint16_t cache_after_crash(struct cache *self, uint16_t number) {
     return local->after_crash;
 }
 
-/* ---- understanding an answer ---- */
+/* ---- parsing a response ---- */
 
-/* Lists the outcomes of a step: the whole answer, which leads to the local state `after`, and
- * every crash in the middle of it.  `output` has the answer's messages and stores in their
- * order; a store is a message to NODE_NONE.  An outcome's `done_mask` has a bit for each output
- * that has happened. */
+/* Lists the outcomes of a step: the complete response, which leads to the local state `after`, and
+ * every crash partway through it.  `output` holds the messages and stores in order; a store is a
+ * message to NODE_NONE. */
 static void list_outcomes(struct cache *self, struct step *step, const struct local *after,
                           const struct send *output, int outputs) {
     const struct local *before = &self->local[step->local];
@@ -252,8 +246,7 @@ static void list_outcomes(struct cache *self, struct step *step, const struct lo
     outcome[count++] = (struct step_outcome){ (UINT64_C(1) << outputs) - 1,
                                               cache_intern_local(self, after), step->send_count };
 
-    /* A crash in each run [first, end) of messages between two stores.  One before anything is
-     * done, or after everything, is a move of its own. */
+    /* Add the crashes within each sequence [first, end) of messages between two stores. */
     uint16_t stored = before->stored;
 
     for (int first = 0, end = 0; end <= outputs; end++) {
@@ -262,15 +255,15 @@ static void list_outcomes(struct cache *self, struct step *step, const struct lo
 
         const bool subsets = end - first <= SUBSETS_MAX;
         const uint64_t all = subsets ? (UINT64_C(1) << (end - first)) - 1 : (uint64_t)(end - first);
-        /* Of a short run any subset may have left (`choice` is its mask), of a long one any prefix
-         * (`choice` is its length).  The first run leaves out "none", and the last "all": those
-         * are the two crashes that are moves of their own. */
+        /* `choice` is a subset mask for a short sequence and a prefix length for a long one.  A
+         * crash before the first output or after the last is a separate move, so both are
+         * skipped. */
         for (uint64_t choice = first == 0; choice < all + (end < outputs); choice++) {
             const uint64_t sent_mask = subsets ? choice : (UINT64_C(1) << choice) - 1;
             struct step_outcome crash = { .done_mask =
                                               ((UINT64_C(1) << first) - 1) | sent_mask << first };
             struct node_set missed = SET_EMPTY;
-            bool in_order = true; /* on a link, no message overtakes another */
+            bool in_order = true; /* links are FIFO */
             for (const struct send *send = step->send; send < step->send + step->send_count;
                  send++) {
                 const bool sent = (crash.done_mask >> send->bit & 1) != 0;
@@ -284,8 +277,8 @@ static void list_outcomes(struct cache *self, struct step *step, const struct lo
             if (!in_order)
                 continue;
 
-            /* What the node reports is in the answer's last line, so a crash leaves it as
-             * before. */
+            /* The node reports its state in the last line, so a crash leaves the reported state
+             * unchanged. */
             crash.local = crashed_local(self, before->node, before->reported, stored);
             outcome[count++] = crash;
         }
@@ -303,8 +296,8 @@ static void list_outcomes(struct cache *self, struct step *step, const struct lo
     step->outcome_count = count;
 }
 
-/* Notes for how long a `state` sets the timer and the lease.  A lease is rounded down, so that no
- * overlap comes of the rounding. */
+/* Records the timer and lease durations of a `state` line.  The lease is rounded down, so that
+ * rounding cannot create an overlap. */
 static void record_durations(struct step *step, const struct parsed_line *state) {
     if ((state->fields & STATE_HAS_WAKE) != 0 && state->wake_us != TIME_NEVER)
         step->wake_ms = (int32_t)(state->wake_us / US_PER_MS);
@@ -312,8 +305,7 @@ static void record_durations(struct step *step, const struct parsed_line *state)
         step->lease_ms = (int32_t)(state->lease_us / US_PER_MS);
 }
 
-/* Reads the lines of step->answer, and fills in the rest of the step: whether the answer is
- * wrong, what the node sends and reports, and the outcomes. */
+/* Parses step->response and fills in the rest of the step. */
 static void parse_response(struct cache *self, struct step *step) {
     const struct local *before = &self->local[step->local];
     struct local after;
@@ -321,7 +313,7 @@ static void parse_response(struct cache *self, struct step *step) {
     if (step->input == INPUT_WAKE)
         after.has_timer = false;
 
-    /* A new life begins as a follower without a leader. */
+    /* A new incarnation starts as a follower without a leader. */
     if (step->input >= INPUT_INIT) {
         after.is_alive = true;
         reported_restart(&after.reported);
@@ -345,7 +337,7 @@ static void parse_response(struct cache *self, struct step *step) {
         if (parsed.kind == PARSED_READY)
             self->waived |= parsed.survives.waived;
 
-        /* A `state` changes only the fields that it has. */
+        /* A `state` line updates only the fields it contains. */
         if (parsed.kind == PARSED_STATE) {
             if ((parsed.fields & STATE_HAS_WAKE) != 0)
                 after.has_timer = parsed.wake_us != TIME_NEVER;
@@ -393,10 +385,10 @@ static void parse_response(struct cache *self, struct step *step) {
     list_outcomes(self, step, &after, output, outputs);
 }
 
-/* ---- asking a program ---- */
+/* ---- querying a program ---- */
 
-/* Returns the seed of a question.  Where seeds differ, they do so between nodes, and mostly
- * between a node's terms, lives and times. */
+/* Returns the seed for a query.  If seeds vary, they differ between nodes, and usually between a
+ * node's terms, incarnations and times. */
 static uint32_t seed_for(const struct cache *self, const struct local *local, uint32_t input,
                          uint16_t now_ms) {
     if (self->seed_override != 0)
@@ -407,7 +399,7 @@ static uint32_t seed_for(const struct cache *self, const struct local *local, ui
     if (!self->method.varies_seeds && (self->vary_flags & VARY_SEED) == 0)
         return stagger;
 
-    /* The factors keep the first terms of the first lives apart. */
+    /* The factor keeps the first terms of the first incarnations distinct. */
     const uint32_t incarnation = input >= INPUT_INIT ? input - INPUT_INIT : 0;
     const uint32_t term = local->reported.term == TERM_NONE ? 0 : term_number(local->reported.term);
     const uint32_t slot = (term + 7 * incarnation + now_ms) % SEEDS_OF_NODE;
@@ -420,16 +412,15 @@ static const char *input_body(const struct cache *self, uint32_t input) {
         return self->value[(uint16_t)input];
     if (input >= INPUT_INJECTED)
         return strchr(self->config->messages[input - INPUT_INJECTED],
-                      '{'); /* without blanks before */
+                      '{'); /* skip leading whitespace */
     return input == INPUT_WAKE ? "{\"type\":\"wake\"}" : "{\"type\":\"resign\"}";
 }
 
-/* Writes the line for an input to the process of a node in this local state.  If with_memory,
- * the line has the memory from which the program is to go on. */
+/* Writes an input line to the node's process, including the node's memory if `with_memory`. */
 static void write_input(struct cache *self, const struct local *local, uint32_t input,
                         uint16_t now_ms, bool with_memory) {
     struct text line = text_init(self->line, sizeof self->line);
-    /* Another time is far later, and goes on by an odd step, so that it meets every remainder. */
+    /* The varied time is much later and advances by a prime, so that it hits every remainder. */
     const int64_t later_ms = LATER_MS + (int64_t)self->query_count++ * 1009 % LATER_MS;
     /* Value 0 is NULL, which means no memory or, for `init`, nothing stored. */
     const struct line_envelope head = { .from =
@@ -439,7 +430,6 @@ static void write_input(struct cache *self, const struct local *local, uint32_t 
                                             (self->vary_flags & VARY_TIME) != 0 ? later_ms : now_ms,
                                         .seed = seed_for(self, local, input, now_ms),
                                         .memory = with_memory ? self->value[local->memory] : NULL };
-    /* This writes the line up to its body; the body and a closing brace follow. */
     program_begin_line(self->header, &head, &line);
 
     if (input < INPUT_INIT) {
@@ -451,26 +441,25 @@ static void write_input(struct cache *self, const struct local *local, uint32_t 
 
     text_add_char(&line, '}');
     REQUIRE(!line.truncated);
-    /* This fails only if the line cannot be queued.  A program's end shows in its answer. */
+    /* Fails only if the line cannot be queued.  A program's exit is detected when reading. */
     if (!process_write_line(&self->process[local->node], line.data, line.length))
         cache_fail(self, ERR_NO_MEMORY, NULL);
 }
 
-/* Replaces a process by the spare one, and starts another while this one answers. */
+/* Replaces a process with the spare, and starts a new spare. */
 static void replace_process(struct cache *self, struct process *process) {
-    /* Files in a program's folder are state that the search cannot roll back; the caller reports
-     * it. */
+    /* Files in a program's folder are state that the search cannot roll back. */
     self->wrote_files |= process_has_files(process);
     process_close(process);
-    while (process->pid == 0 && self->err == ERR_NONE) { /* twice, if there was no spare one yet */
+    while (process->pid == 0 && self->err == ERR_NONE) { /* twice if there was no spare yet */
         *process = self->spare;
         memset(&self->spare, 0, sizeof self->spare);
         self->err = process_start(&self->spare, self->launcher, self->command, &self->info);
     }
 }
 
-/* Reads a node's next answer into *out, and returns how it ended.  If the machine is too busy for
- * it, the search fails. */
+/* Reads a node's next response into *out and returns how it ended.  Fails the search if the machine
+ * is overloaded. */
 static enum response_status read_response(struct cache *self, uint8_t node, int64_t timeout_ns,
                                           struct response *out) {
     const enum response_status end = response_read(out, &self->process[node], timeout_ns);
@@ -479,16 +468,14 @@ static enum response_status read_response(struct cache *self, uint8_t node, int6
     return end;
 }
 
-/* How a question is put. */
 enum query_mode {
-    QUERY_CONTINUE,      /* the process goes on from where its last answer has left it */
-    QUERY_WITH_MEMORY,   /* it is given the memory of the local state */
-    QUERY_REUSE_PROCESS, /* an `init` goes to a process that has had one before */
+    QUERY_CONTINUE,      /* the process continues from its current state */
+    QUERY_WITH_MEMORY,   /* the input includes the memory of the local state */
+    QUERY_REUSE_PROCESS, /* `init` goes to a process that was already initialized */
 };
 
-/* Asks the node's program, and fills in a step that has only its question so far.  Except with
- * QUERY_REUSE_PROCESS, an `init` goes to a new process, because a crash leaves nothing but what was
- * stored. */
+/* Sends the query in `step` to the node's program and fills in the rest of the step.  An `init`
+ * goes to a new process, except with QUERY_REUSE_PROCESS. */
 static void query_program(struct cache *self, struct step *step, enum query_mode mode) {
     const struct local *local = &self->local[step->local];
     struct process *process = &self->process[local->node];
@@ -508,7 +495,7 @@ static void query_program(struct cache *self, struct step *step, enum query_mode
     }
 
     write_input(self, local, step->input, step->now_ms, mode == QUERY_WITH_MEMORY);
-    /* The timeout for an `init` allows for the program's start. */
+    /* The timeout for an `init` includes program startup. */
     step->end =
         read_response(self, local->node, starts ? RESPONSE_INIT_TIMEOUT_NS : RESPONSE_TIMEOUT_NS,
                       &step->response);
@@ -516,10 +503,10 @@ static void query_program(struct cache *self, struct step *step, enum query_mode
         self->err =
             startup_check_response(self->header, process, &step->response, step->end, &self->info);
 
-    /* Output that is left after the `state` breaks the protocol. */
+    /* Output after the `state` line violates the protocol. */
     if (step->end == RESPONSE_COMPLETE && buffer_bytes(&process->output) > 0)
         step->end = RESPONSE_EXTRA_OUTPUT;
-    /* The program has exited: keep the words for how, which the counterexample will show. */
+    /* Save the exit status for the counterexample. */
     if (step->end == RESPONSE_EXITED) {
         struct text exit = text_local(EVENT_TEXT_BYTES);
         process_describe_exit(process, &exit);
@@ -536,15 +523,14 @@ static void query_program(struct cache *self, struct step *step, enum query_mode
 static bool is_reproducible(struct cache *self, uint32_t number, bool with_memory,
                             struct memory_gap *gap);
 
-/* Ends the search, so that it is begun again as self->needed says. */
+/* Aborts the search so that it restarts with self->required_method. */
 static void restart_with_required_method(struct cache *self) {
     cache_fail(self, ERR_BUDGET, "these programs need another kind of search");
 }
 
-/* Asks for the newest step, which starts a later life.  With a clock there is such a step for each
- * time, and with --tell mostly for many stored values; a new process for each would take longer
- * than all the rest.  So a used process is asked, as long as samples show that it answers as a new
- * one does. */
+/* Queries the newest step, a restart, in a used process.  Timed mode has a restart step for each
+ * time, and --send one for each of many stored values, so a new process for each would dominate the
+ * run time.  Samples verify that a used process responds like a new one. */
 static void query_init_in_used_process(struct cache *self, struct step *step) {
     query_program(self, step, QUERY_REUSE_PROCESS);
     const bool is_sample =
@@ -556,7 +542,8 @@ static void query_init_in_used_process(struct cache *self, struct step *step) {
     restart_with_required_method(self);
 }
 
-/* Is the answer of the newest step another at a later time, and the same again at its own? */
+/* Returns true if the response of the newest step differs at a later time but is reproducible at
+ * its own time. */
 static bool depends_on_time(struct cache *self) {
     self->vary_flags = VARY_TIME;
     const bool same = is_reproducible(self, self->step_count, true, NULL);
@@ -564,16 +551,15 @@ static bool depends_on_time(struct cache *self) {
     return !same && is_reproducible(self, self->step_count, true, NULL);
 }
 
-/* Without a clock: ends the search if the newest step shows that one is needed.  It does if it has
- * a lease, or is a sample whose answer is another at a later time, and only then.  What samples
- * miss, cache_verify() finds at the end. */
+/* Restarts an untimed search in timed mode if the newest step reports a lease, or is a sample whose
+ * response depends on the time.  cache_verify() catches what the samples miss. */
 static void detect_clock_use(struct cache *self, const struct step *step) {
     const bool is_sample =
         self->step_count <= CLOCK_SAMPLES || self->step_count % CLOCK_ONE_IN == 0;
     self->required_method.is_timed =
         self->has_leases && explore_checks_property(self->config, PROPERTY_SINGLE_LEADER);
 
-    /* Twice, for a count that is missing from the memory may change one answer, too. */
+    /* Test twice: a counter that is missing from the memory can also change one response. */
     if (!self->required_method.is_timed && is_sample && step->input < INPUT_INIT)
         self->required_method.is_timed = depends_on_time(self);
     if (self->required_method.is_timed && !self->has_leases)
@@ -583,8 +569,8 @@ static void detect_clock_use(struct cache *self, const struct step *step) {
         restart_with_required_method(self);
 }
 
-/* A program need not answer what a scenario tells it, so its silence breaks no rule.  But then its
- * `memory` is not known, and the search cannot go on. */
+/* Fails the search if a --send message got no response.  That does not violate the protocol, but it
+ * leaves the node's `memory` unknown. */
 static void reject_missing_response(struct cache *self, const struct step *step) {
     const bool is_injected = step->input >= INPUT_INJECTED && step->input < INPUT_INIT;
     if (!is_injected || step->end != RESPONSE_TIMED_OUT || step->response.count > 0)
@@ -613,7 +599,8 @@ uint32_t cache_step(struct cache *self, struct node_query query, enum query_kind
     const struct local *node = &self->local[query.local];
     *step = (struct step){ .local = query.local, .now_ms = query.now_ms, .input = input };
 
-    /* An `init` depends only on the node, its life and what it has stored: spare a process. */
+    /* An `init` depends only on the node, its incarnation and its stored value, so an earlier
+     * response can save starting a process. */
     const bool has_many_inits = self->method.is_timed || self->config->message_count > 0;
     const bool reuses =
         has_many_inits && !self->method.needs_fresh_process && input > INPUT_INIT + 1;
@@ -644,8 +631,8 @@ uint32_t cache_step(struct cache *self, struct node_query query, enum query_kind
     if (self->err != ERR_NONE)
         return 0;
 
-    /* A process that hangs would be blamed for the next question, too, so it is killed.  After a
-     * wrong answer to the first `init` there is no next question. */
+    /* Kill the process, since a hang would also be blamed on the next query.  No query follows an
+     * invalid response to the first `init`. */
     if (step->is_invalid && input != INPUT_INIT + 1)
         process_kill(&self->process[node->node]);
     if (step->is_invalid && speculative)
@@ -659,16 +646,15 @@ uint32_t cache_first_step(struct cache *self, uint8_t node) {
     return cache_step(self, (struct node_query){ initial, .input = INPUT_INIT + 1 }, QUERY_REAL);
 }
 
-/* ---- is `memory` all that a node needs? ---- */
+/* ---- verifying that `memory` is complete ---- */
 
-/* Returns the local state after the whole answer of a step. */
+/* Returns the local state after the complete response of a step. */
 static uint16_t local_after(const struct cache *self, uint32_t step) {
     return self->step[step].outcome[0].local;
 }
 
-/* Asks for step `number` again, as query_program() does.  Returns true if the answer has the same
- * effect as before, or if there was an error.  Otherwise `gap`, unless it is NULL, gets the first
- * difference of the two answers. */
+/* Repeats the query of step `number`.  Returns true if the response has the same effect as before,
+ * or after an error.  Otherwise writes the first difference to `gap`, which may be NULL. */
 static bool is_reproducible(struct cache *self, uint32_t number, bool with_memory,
                             struct memory_gap *gap) {
     const struct step *step = &self->step[number];
@@ -679,8 +665,6 @@ static bool is_reproducible(struct cache *self, uint32_t number, bool with_memor
         return true;
     }
 
-    /* The effect is the local state after the whole answer, its number of outputs, and its
-     * messages. */
     bool same = repeated.outcome[0].local == step->outcome[0].local &&
                 repeated.outcome[0].done_mask == step->outcome[0].done_mask &&
                 repeated.send_count == step->send_count;
@@ -692,7 +676,8 @@ static bool is_reproducible(struct cache *self, uint32_t number, bool with_memor
         same &= repeated.wake_ms == step->wake_ms && repeated.lease_ms == step->lease_ms;
     else if (explore_checks_property(self->config, PROPERTY_SINGLE_LEADER))
         same &=
-            !repeated.is_leader || repeated.lease_ms <= 0; /* it has a lease only at another time */
+            /* A lease that appears only at another time. */
+            !repeated.is_leader || repeated.lease_ms <= 0;
 
     if (!same && gap != NULL) {
         struct text text = text_init(gap->difference, sizeof gap->difference);
@@ -703,7 +688,7 @@ static bool is_reproducible(struct cache *self, uint32_t number, bool with_memor
             text_addf(&text, " (it ended with %s)", exit);
     }
 
-    /* A process that has gone wrong would be blamed for the next question, too. */
+    /* A misbehaving process would also fail the next query. */
     if (repeated.is_invalid)
         process_kill(&self->process[self->local[step->local].node]);
 
@@ -712,8 +697,7 @@ static bool is_reproducible(struct cache *self, uint32_t number, bool with_memor
 }
 
 bool cache_depends_on_seed(struct cache *self) {
-    /* If the steps are few, they are asked for several times, since a node may do something only
-     * now and then. */
+    /* With few steps, repeat each several times: a node may use its seed only occasionally. */
     struct rng rng;
     bool same = true;
     if (self->step_count == 0)
@@ -723,7 +707,7 @@ bool cache_depends_on_seed(struct cache *self) {
     for (uint32_t trial = 0; (trial < self->step_count || trial < SEED_TRIALS) && same; trial++) {
         const uint32_t number = 1 + trial % self->step_count;
         const struct step *step = &self->step[number];
-        /* A wrong answer is no standard to compare with, and each `init` takes a new process. */
+        /* Skip invalid responses, and most `init` steps, each of which needs a new process. */
         const bool is_first = step->input == INPUT_INIT + 1 && trial < self->step_count;
         if (step->is_invalid || (step->input >= INPUT_INIT && !is_first))
             continue;
@@ -737,8 +721,8 @@ bool cache_depends_on_seed(struct cache *self) {
 }
 
 bool cache_depends_on_real_time(struct cache *self, struct memory_gap *gap) {
-    /* Waits for a second before the first wake that has changed nothing, and asks for all those
-     * again.  A node that keeps a deadline by its own clock then answers otherwise. */
+    /* Sleep for a second, then repeat every wake that had no effect.  A node that tracks a deadline
+     * on its own clock then responds differently. */
     bool waited = false;
     for (uint32_t i = 1; i <= self->step_count; i++) {
         const struct step *step = &self->step[i];
@@ -771,7 +755,7 @@ static void describe_input(const struct cache *self, uint32_t input, struct text
         text_addf(&out, " from %s", program_peer_name(self->header, (uint8_t)(input >> 16)).data);
 }
 
-/* Is this the first `init` of its node with this life and this stored value? */
+/* Returns true if this is the node's first `init` step with this incarnation and stored value. */
 static bool is_new_init(const struct cache *self, uint32_t number) {
     const struct step *step = &self->step[number];
     const struct local *local = &self->local[step->local];
@@ -784,8 +768,8 @@ static bool is_new_init(const struct cache *self, uint32_t number) {
     return true;
 }
 
-/* Does the answer of this step, although the program is given its memory, depend on which `init`
- * its process has read?  Each try takes a new process, so only the first few are made. */
+/* Returns true if the response of a step depends on which `init` the process received, even though
+ * the memory is passed.  Each attempt needs a new process, so only a few are made. */
 static bool depends_on_init(struct cache *self, uint32_t number) {
     enum { INITS_MAX = 8 };
     const uint8_t node = self->local[self->step[number].local].node;
@@ -798,7 +782,7 @@ static bool depends_on_init(struct cache *self, uint32_t number) {
         if (!is_new_init(self, i))
             continue;
 
-        /* Twice, for an answer that varies by itself says nothing about `init`. */
+        /* Query twice to rule out a nondeterministic response. */
         (void)is_reproducible(self, i, true, NULL);
         const bool is_same = is_reproducible(self, number, true, NULL);
         if (is_same != is_reproducible(self, number, true, NULL))
@@ -811,15 +795,13 @@ static bool depends_on_init(struct cache *self, uint32_t number) {
     return same > 0 && same < tried;
 }
 
-/* Lets one node take these steps, and gives it its memory only where a step does not follow from
- * the one before.  If `memory` is complete, the node answers as it did when it was given its
- * memory each time.  Returns false if it does not; *gap then says what differs. */
+/* Runs `steps` on one node, passing its memory only where a step does not follow from the previous
+ * one.  If `memory` is complete, the responses equal the cached ones.  Otherwise returns false and
+ * fills in *gap. */
 static bool verify_steps(struct cache *self, const uint32_t *steps, size_t count,
                          struct memory_gap *gap) {
-    size_t last_with_memory = 0,
-           last = 0; /* the last step that came with memory, and the one that differs */
+    size_t last_with_memory = 0, last = 0; /* last: the step that differs */
     for (; last < count; last++) {
-        /* The user has interrupted the check. */
         if (self->is_cancelled != NULL && self->is_cancelled())
             return true;
 
@@ -845,9 +827,9 @@ static bool verify_steps(struct cache *self, const uint32_t *steps, size_t count
         return false;
     }
 
-    /* What is missing was learned in the latest step from which the difference still shows.  So
-     * begin ever earlier, with memory for the first step only, and look at the last answer
-     * alone.  An `init` ends this, since it starts a new process. */
+    /* The missing state comes from the latest step from which the difference still reproduces.
+     * Start progressively earlier, pass the memory only to the first step, and compare only the
+     * last response.  Stop at an `init`, which starts a new process. */
     for (size_t first = last;
          first-- > last_with_memory && self->step[steps[first]].input < INPUT_INIT;) {
         bool same = true;
@@ -880,8 +862,8 @@ static uint32_t first_pending(const struct tour *tour, uint16_t local) {
     return step;
 }
 
-/* Appends every step of the node to the tour, in chains that are as long as possible.  A random
- * walk follows, because a gap in `memory` may show only when the same thing happens often. */
+/* Appends every step of the node to the tour, in chains that are as long as possible.  Then appends
+ * a random walk, because missing state may show only after many repetitions. */
 static void plan_tour(const struct cache *self, struct tour *tour, uint8_t node) {
     memset(tour->first, 0, (self->local_count + 1) * sizeof *tour->first);
     for (uint32_t i = self->step_count; i > 0; i--) {
@@ -932,8 +914,8 @@ static void plan_tour(const struct cache *self, struct tour *tour, uint8_t node)
     }
 }
 
-/* Does the last step of a path, if its answer is wrong, go wrong again?  A silence is not waited
- * for a second time. */
+/* Returns false if the last step of `path` has an invalid response that does not reproduce.  A
+ * timeout is not retried. */
 static bool reproduces_invalid_response(struct cache *self, const uint32_t *path, size_t length) {
     const uint32_t last = length > 0 ? path[length - 1] : 0;
     if (last == 0 || !self->step[last].is_invalid || self->step[last].end == RESPONSE_TIMED_OUT)
@@ -964,7 +946,7 @@ bool cache_verify(struct cache *self, const uint32_t *path, size_t length, unsig
 
         for (size_t i = 0; i < length; i++) {
             const struct step *step = &self->step[path[i]];
-            /* Step 0 marks a move without an answer, such as a loss or a plain crash. */
+            /* Step 0 marks a move without a response, such as a loss or a plain crash. */
             if (path[i] == 0 || step->is_invalid || self->local[step->local].node != node)
                 continue;
             tour.step[tour.count++] = path[i];

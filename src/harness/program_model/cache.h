@@ -1,12 +1,14 @@
-/* The cache of answers.
+/* Cache of the responses of node programs, for the model checker.
  *
- * All that a node will answer depends on its `memory` and the next line.  So one process per node
- * is asked, with `memory` in every line, and from then on the answer is looked up.  Each `init`
- * goes to a new process, because a crash leaves nothing but what was stored.  With a clock the time
- * is part of the question; without one it is always 0.
+ * A node's response depends only on its `memory` and the next input line.  One process per node is
+ * therefore queried, with `memory` in every line, and the response is cached.  Each `init` goes to
+ * a new process, because only stored data survives a crash.  In timed mode the time is part of the
+ * query; otherwise it is always 0.
  *
- * JSON values, sets of them, local states and steps are numbered from 1.  Several threads may read
- * the cache while none writes.  After an error, functions return 0 and `err` says why. */
+ * JSON values, sets of values, local states and steps are interned with ids from 1.  Several
+ * threads may read the cache while none writes.  After an error, functions return 0 and `err` is
+ * set.
+ */
 #pragma once
 
 #include <stdbool.h>
@@ -25,63 +27,63 @@
 #include "runtime/program/process.h"
 
 enum {
-    CACHE_IDS_MAX = UINT16_MAX, /* of JSON values, of local states, and of sets */
-    OUTPUTS_MAX = 63,           /* messages and stores in one answer */
-    OUTCOMES_MAX = 640,         /* of one answer */
+    CACHE_IDS_MAX = UINT16_MAX, /* per kind: JSON values, local states, sets */
+    OUTPUTS_MAX = 63,           /* messages and stores per response */
+    OUTCOMES_MAX = 640,         /* per response */
 };
 
-/* An input is one of these, or a message: its sender << 16 | its body. */
+/* An input is one of these constants, or a message, encoded as sender << 16 | body id. */
 enum {
     INPUT_WAKE = 1 << 24,
     INPUT_RESIGN_REQUEST,
-    INPUT_INJECTED,       /* plus the index of a message of --tell */
-    INPUT_INIT = 2 << 24, /* plus the life, from 1 */
+    INPUT_INJECTED,       /* plus the index of a --send message */
+    INPUT_INIT = 2 << 24, /* plus the incarnation, from 1 */
 };
 
-enum { DURATION_UNCHANGED = -1 }; /* an answer leaves a timer or a lease as it is */
+enum { DURATION_UNCHANGED = -1 }; /* the response does not change the timer or lease */
 
-/* What cache_verify() changes in its questions, to see whether that matters. */
+/* Flags for cache_verify(): the part of each query to vary. */
 enum { VARY_TIME = 1 << 0, VARY_SEED = 1 << 1 };
 
-/* The state of one node between two lines.  Compared as bytes, up to `after_crash`. */
+/* The state of one node between two inputs.  Compared bytewise up to `after_crash`. */
 struct local {
     uint8_t node;
-    bool is_alive, has_timer; /* waits: for a wake */
-    uint16_t memory, stored;  /* JSON values; 0: none */
+    bool is_alive, has_timer; /* has_timer: it has requested a wake */
+    uint16_t memory, stored;  /* ids of JSON values; 0: none */
     struct reported_state reported;
     uint16_t after_crash; /* the local state after a crash; 0: not computed yet */
-    bool is_on_path;      /* to a violation that was found with message sets */
+    bool is_on_path;      /* on a counterexample found with message sets */
 };
 
-/* A node's answer to one input in one local state. */
+/* A node's response to one input in one local state. */
 struct step {
     uint16_t local, now_ms;
     uint32_t input;
     int32_t wake_ms,
-        lease_ms;    /* from now_ms on, or DURATION_UNCHANGED; a stopped timer is `kept` */
-    bool is_invalid; /* the program broke the protocol, or did not finish its answer */
+        lease_ms;    /* relative to now_ms, or DURATION_UNCHANGED (also for a stopped timer) */
+    bool is_invalid; /* protocol violation or incomplete response */
     bool term_decreases;
-    bool is_leader;          /* afterwards, in `term` */
-    bool reports_leading;    /* this answer says that it leads */
-    uint8_t followed_leader; /* or whom it says it follows; NODE_NONE */
+    bool is_leader;          /* after the step, in `term` */
+    bool reports_leading;    /* this response reports leadership */
+    uint8_t followed_leader; /* the leader it reports, or NODE_NONE */
     uint8_t send_count;
     uint32_t term;
-    /* The first outcome is the whole answer.  In the others the node crashes in the middle: all up
-     * to some `store` is done, and any of the messages after it may have left. */
+    /* Outcome 0 is the complete response.  In the others the node crashes partway: everything up to
+     * some `store` is done, and any of the messages after it may have been sent. */
     uint32_t outcome_count;
     struct step_outcome {
-        uint64_t done_mask; /* a bit for each message or store, in the order of the answer */
+        uint64_t done_mask; /* a bit per message or store, in response order */
         uint16_t local;
         uint8_t send_count;
     } * outcome; /* owned */
     struct send {
         uint8_t to, bit;
         uint16_t body;
-    } send[OUTPUTS_MAX]; /* by receiver, then in the order of the answer */
+    } send[OUTPUTS_MAX]; /* sorted by receiver, then in response order */
     struct response response;
-    bool shares_response; /* with an earlier step, which owns it */
+    bool shares_response; /* an earlier step owns `response` */
     enum response_status end;
-    char *exit_description; /* owned: how the program ended, or NULL */
+    char *exit_description; /* owned: how the program exited, or NULL */
 };
 
 struct cache {
@@ -90,62 +92,60 @@ struct cache {
     const char *command;
     struct launcher *launcher;
     struct process process[EXPLORE_NODES_MAX];
-    bool is_used[EXPLORE_NODES_MAX]; /* the process has been sent something */
-    struct process spare;            /* started ahead, for the next `init` */
-    bool has_terms, has_named_terms; /* some node has reported a term; one with a name */
-    bool wrote_files;                /* a process that has ended left files */
-    bool has_leases;                 /* some leader has reported one that runs */
-    bool reports_leases;             /* some node has given a number for `lease_ms`, if only 0 */
-    unsigned waived;                 /* as survival.waived, by any node */
-    struct program_method method,
-        required_method;    /* as it is, and as the programs turn out to need it */
-    unsigned vary_flags;    /* VARY_…: for now, questions have another time or seed */
-    uint32_t seed_override; /* unless it is 0, questions have this one for now */
-    uint32_t query_count, reused_init_count; /* so far; inits: that went to a used process */
-    bool (*is_cancelled)(void);              /* ends cache_verify() early; may be NULL */
+    bool is_used[EXPLORE_NODES_MAX]; /* the process has received input */
+    struct process spare;            /* started in advance for the next `init` */
+    bool has_terms, has_named_terms; /* some node has reported a term; a named term */
+    bool wrote_files;                /* a terminated process left files behind */
+    bool has_leases;                 /* some leader has reported an unexpired lease */
+    bool reports_leases;             /* some node has reported `lease_ms`, even if 0 */
+    unsigned waived;                 /* union of survival.waived over all nodes */
+    struct program_method method, required_method; /* in use; found to be necessary */
+    unsigned vary_flags;                           /* VARY_* flags in effect */
+    uint32_t seed_override;                        /* if nonzero, the seed of all queries */
+    uint32_t query_count, reused_init_count;       /* the latter: `init` sent to a used process */
+    bool (*is_cancelled)(void);                    /* aborts cache_verify(); may be NULL */
     enum err err;
     struct err_info info;
     size_t bytes;
 
-    uint32_t value_count, set_count, local_count, step_count; /* the highest number of each */
+    uint32_t value_count, set_count, local_count, step_count; /* also the highest id of each kind */
     struct index value_index, set_index, local_index, step_index;
     struct step *step;              /* owned */
-    char *value[CACHE_IDS_MAX + 1]; /* owned; as first written, without blanks */
+    char *value[CACHE_IDS_MAX + 1]; /* owned; as first seen, without whitespace */
     struct local local[CACHE_IDS_MAX + 1];
     struct value_set {
-        uint16_t highest, rest; /* a value, and the set of the others; set 0 is empty */
+        uint16_t highest, rest; /* the highest value and the set of the others; set 0 is empty */
     } set[CACHE_IDS_MAX + 1];
     char line[2 * HOST_LINE_BYTES];
 };
 
-/* Notes the first error; a NULL text says that memory ran out.  Returns 0. */
+/* Records the first error.  A NULL `text` means out of memory.  Returns 0. */
 uint16_t cache_fail(struct cache *self, enum err err, const char *text);
 
-/* Returns `memory`, the result of an allocation.  If that is NULL, it notes the error. */
+/* Returns `memory`, the result of an allocation, and records an error if it is NULL. */
 void *cache_check_allocation(struct cache *self, void *memory);
 
-/* Enters `number` under a new key, and returns it.  Fails if there is no memory. */
+/* Inserts `number` under a new key and returns it.  Fails if out of memory. */
 uint32_t cache_index_add(struct cache *self, struct index *index, uint64_t key, uint32_t number);
 
-/* Ends the processes, and frees all that it owns. */
+/* Terminates the processes and frees everything the cache owns. */
 void cache_close(struct cache *self);
 
-/* Returns the number of a JSON value.  Values that differ only in blanks and the order of keys
- * get one number.  Unless `rename` is NULL, the name of each node n is replaced by that of
- * rename[n]. */
+/* Returns the id of a JSON value.  Values that differ only in whitespace and key order share an id.
+ * If `rename` is not NULL, the name of each node n is first replaced by that of rename[n]. */
 uint16_t cache_intern_value(struct cache *self, const char *json, const uint8_t *rename);
 
-/* Returns the set with one more value.  Only a caller that is `is_exclusive` may write the cache;
- * any other gets 0 if the set is not known yet. */
+/* Returns the id of `set` with `value` added.  Without exclusive access to the cache, returns 0 if
+ * that set is not interned yet. */
 uint16_t cache_set_with(struct cache *self, uint16_t set, uint16_t value, bool is_exclusive);
 
-/* The number of a local state; a new one is copied. */
+/* Returns the id of a local state, copying the state if it is new. */
 uint16_t cache_intern_local(struct cache *self, const struct local *local);
 
-/* The local state that a crash makes of this one. */
+/* Returns the id of the local state that results from a crash in state `number`. */
 uint16_t cache_after_crash(struct cache *self, uint16_t number);
 
-/* An input to a node in a local state, at a time. */
+/* An input to a node in a given local state and at a given time. */
 struct node_query {
     uint16_t local, now_ms;
     uint32_t input;
@@ -155,32 +155,32 @@ static inline uint64_t query_key(struct node_query self) {
     return (uint64_t)self.now_ms << 48 | (uint64_t)self.local << 32 | self.input;
 }
 
-/* The step for this question; 0: the program has not been asked yet. */
+/* Returns the cached step for a query, or 0 if there is none. */
 static inline uint32_t cache_lookup(const struct cache *self, struct node_query query) {
     return index_find(&self->step_index, query_key(query));
 }
 
 enum query_kind {
     QUERY_REAL,
-    QUERY_SPECULATIVE, /* the input may be impossible, so a wrong answer is not cached */
+    QUERY_SPECULATIVE, /* the input may be unreachable, so an invalid response is not cached */
 };
 
-/* Looks a step up, or asks the program.  It fails, too, when the programs turn out to need another
- * method. */
+/* Returns the step for a query, querying the program on a cache miss.  Also fails if the programs
+ * turn out to require a different search method. */
 uint32_t cache_step(struct cache *self, struct node_query query, enum query_kind kind);
 
-/* The step with which a node starts its first life. */
+/* Returns the step for the first `init` of a node. */
 uint32_t cache_first_step(struct cache *self, uint8_t node);
 
-/* Would any answer differ with another `seed`? */
+/* Returns true if some response changes with a different `seed`. */
 bool cache_depends_on_seed(struct cache *self);
 
-/* Would a wake that changes nothing do so when more real time has passed?  Takes a second if there
- * is such a wake.  If so, it sets gap->difference. */
+/* Returns true, and sets gap->difference, if a wake that had no effect has one after more real time
+ * has passed.  Sleeps for a second if there is such a wake. */
 bool cache_depends_on_real_time(struct cache *self, struct memory_gap *gap);
 
-/* Returns whether the nodes answer as cached when they go on by themselves, without being given
- * their memory.  `path` has the steps of a counterexample, which are tried first.  If the result
- * is false, *gap says what differs.  varies: VARY_… or 0. */
+/* Returns true if the nodes reproduce the cached responses when they run on without being passed
+ * their memory.  Otherwise fills in *gap.  The steps in `path`, a counterexample, are tried first.
+ * `vary_flags` is a mask of VARY_*. */
 bool cache_verify(struct cache *self, const uint32_t *path, size_t length, unsigned vary_flags,
                   struct memory_gap *gap);

@@ -1,5 +1,5 @@
-/* The path that the search has found is replayed as events.  They pass through the monitor, which
- * judges every other trace, too, and so confirms the violation and puts it into words. */
+/* Replays a counterexample as events through the monitor that checks all other traces.  The monitor
+ * confirms the violation and describes it. */
 #include "harness/program_model/counterexample.h"
 
 #include <stdio.h>
@@ -30,30 +30,29 @@
 #include "runtime/session/trace_file.h"
 #include "runtime/session/explanation_search.h"
 
-/* The unit of time for showing the built-in election: a tick is 10 ms, or 12 ms with drifting
- * clocks, so that their times are round, too. */
+/* Time unit for displaying the built-in election: a tick is 10 ms, or 12 ms with clock drift, so
+ * that local times are round numbers too. */
 enum { SHOWN_UNIT_US = 10000, SHOWN_UNIT_DRIFT_US = 2400, LINE_BYTES = 1024 };
 
-/* Events go into the monitor, which looks for the one violation, and come out into `checked_sink`.
- */
+/* Events pass through the monitor, which checks only the violated property, into `checked_sink`. */
 struct path_writer {
-    struct event_sink checked_sink; /* first, so that on_checked_event() finds the rest */
+    struct event_sink checked_sink; /* must be first: on_checked_event() casts it */
     struct model_check *check;
     struct text steps;
     struct monitor monitor;
     struct trace_file trace;
-    bool has_violation; /* the violation */
+    bool has_violation;
 
-    struct explore_path path;     /* the election: in readable times */
-    struct history history;       /* the election: to ask why things happened */
-    struct history_cursor cursor; /* in that history */
-    int step, lines;              /* programs: the current step, and its lines so far */
+    struct explore_path path;     /* built-in election: rescaled to readable times */
+    struct history history;       /* built-in election: for explanations */
+    struct history_cursor cursor; /* position in `history` */
+    int step, lines;              /* programs: the current step and its line count */
     int64_t step_us;
-    uint32_t move; /* of the path, to which the current step belongs */
+    uint32_t move; /* index in the path of the current step */
 };
 
-/* Describes an event of the built-in election that is worth a line below its step's heading, and
- * adds nothing for any other.  `is_last` says that it is the last event of its step. */
+/* Describes an event of the built-in election, or appends nothing if the event needs no line of its
+ * own.  `is_fatal` marks the last event of a step. */
 static void describe_event(const struct event *event, const struct elect_config *elect,
                            bool is_last, struct text *out) {
     const bool is_heartbeat = event->message == MESSAGE_HEARTBEAT;
@@ -63,14 +62,13 @@ static void describe_event(const struct event *event, const struct elect_config 
     case EVENT_VIOLATION:
     case EVENT_LEADER_WRITE:
         return;
-    case EVENT_DELIVER: /* if anything follows, that says the rest */
-        /* A heartbeat that was sent straight to another node, and after which nothing happens. */
+    case EVENT_DELIVER: /* later events describe the effect, if there is one */
+        /* Report only a direct heartbeat to another node that had no effect. */
         if (!is_last || !event->direct || !is_heartbeat || event->origin == event->to)
             return;
         text_addf(out, "%s does not answer", node_name(event->node));
         return;
-    /* A vote for a heartbeat is an event of its own, so only a refusal or a better candidate is
-     * told. */
+    /* A vote has its own event, so report only a rejection or a better candidate. */
     case EVENT_SEND:
         if (event->copy_of == 0 &&
             (event->reason == REASON_HIGHER_PRIORITY || event->reason == REASON_VOTE_EXPIRING ||
@@ -78,12 +76,12 @@ static void describe_event(const struct event *event, const struct elect_config 
             event_describe_reply(event, out);
         return;
     case EVENT_WRITE:
-        /* Only a write that the shared store has refused is news. */
+        /* Report only writes that the shared store rejected. */
         if (event->accepted)
             return;
         break;
     case EVENT_DROP:
-        /* A lost message is a step of its own, whose heading says so. */
+        /* A lost message is already in the heading of its step. */
         if (event->message == MESSAGE_ACKNOWLEDGEMENT || event->drop_reason == DROP_LOSS)
             return;
         break;
@@ -94,9 +92,8 @@ static void describe_event(const struct event *event, const struct elect_config 
     event_describe(event, elect, out);
 }
 
-/* Returns whether a line "because ..." is printed below an event; `explanation` is its explanation.
- * The other events give their own reason or need none, unless a rule that was broken on purpose
- * (--break) made a difference. */
+/* Returns true if a "because ..." line is printed below an event.  Other events are
+ * self-explanatory, unless a rule disabled with --break affected them. */
 static bool needs_reason(const struct event *event, const struct explanation *explanation) {
     for (int i = 0; i < explanation->count; i++) {
         if (explanation->line[i].kind == EXPLANATION_BROKEN)
@@ -109,12 +106,13 @@ static bool needs_reason(const struct event *event, const struct explanation *ex
            (kind == EVENT_ROLE && event->role == ROLE_CANDIDATE);
 }
 
-/* Tells a step of the built-in election and its events, which begin at index `first` of the
+/* Prints a step of the built-in election and its events, which begin at index `first` of the
  * history.  For example:
  *
  *     13     30 ms  A > C heartbeat of B, term 1 arrives
  *           C votes for B in term 1 (valid for 50 ms)
- *             because C is bound by no earlier vote */
+ *             because C is bound by no earlier vote
+ */
 static void print_step(struct path_writer *self, const struct explore_step *step, size_t first) {
     struct explanation explanation;
     const struct history *history = &self->history;
@@ -147,9 +145,8 @@ static void print_step(struct path_writer *self, const struct explore_step *step
         text_add(&self->steps, "----- what follows can repeat for ever -----\n");
 }
 
-/* Is called for each step of the built-in election's replay: gives its events to the monitor and
- * tells it.  In a counterexample to liveness, it adds a note at the step after which no more
- * faults happen.  `context` is the path_writer. */
+/* Callback for each replayed step of the built-in election: passes its events to the monitor and
+ * prints it.  In a liveness counterexample, adds a note where the faults end. */
 static void on_election_step(void *context, const struct explore_step *step) {
     struct path_writer *self = context;
     struct explore_path *path = &self->path;
@@ -164,7 +161,7 @@ static void on_election_step(void *context, const struct explore_step *step) {
     if (!step->ends_faults || !property_is_liveness(path->violation.property))
         return;
 
-    /* A livelock breaks nothing at any one moment, so a replay opens at this note. */
+    /* A livelock has no single point of violation, so playback opens at this note. */
     struct command note = { .kind = COMMAND_NOTE, .from = NODE_NONE, .to = NODE_NONE };
     struct event event;
     if (path->loop_start >= 0) {
@@ -184,7 +181,7 @@ static enum err replay_election(struct path_writer *self, FILE *trace, struct er
     struct explore_path *path = &self->path;
     struct trace_header *header = &self->check->header;
     *path = self->check->election.path;
-    /* This only derives the timers again, in a larger unit that gives readable times. */
+    /* Derive the timers again in a larger unit, for readable times. */
     (void)explore_configure(&path->config,
                             path->config.has_drift ? SHOWN_UNIT_DRIFT_US : SHOWN_UNIT_US);
 
@@ -195,14 +192,14 @@ static enum err replay_election(struct path_writer *self, FILE *trace, struct er
     for (uint8_t i = 0; i < header->elect.nodes; i++)
         header->ring[i] = i;
 
-    /* a hop within its tick takes some time, though none that the model sees */
+    /* A hop within one tick takes zero time in the model, but not in a trace. */
     if (header->elect.timers.hop_us == 0)
         header->elect.timers.hop_us = 1;
     if (!history_open(&self->history, header))
         return err_describe(info, ERR_NO_MEMORY, "out of memory");
 
-    /* That something never ends shows only in the graph of all states; the rest the judges of the
-     * trace must confirm. */
+    /* A liveness violation shows only in the state graph.  The trace checkers must confirm all
+     * others. */
     const bool liveness = property_is_liveness(path->violation.property);
     monitor_init(&self->monitor, header, &self->checked_sink);
     self->monitor.checked_properties = liveness ? 0 : UINT32_C(1) << path->violation.property;
@@ -226,14 +223,14 @@ static enum err replay_election(struct path_writer *self, FILE *trace, struct er
         "the trace does not show this violation, which is a bug in the model checker");
 }
 
-/* Tells an event of a counterexample of programs.  The first line of a step says what happened
- * and has the step's number; the others say what came of it. */
+/* Prints an event of a counterexample for programs.  The first line of a step has its number and
+ * the action; further lines show the effects. */
 static void print_program_event(struct path_writer *self, const struct event *event) {
     const enum event_kind kind = event->kind;
     if (kind == EVENT_VIOLATION)
         return;
 
-    /* With a clock, several steps may have the same time. */
+    /* In timed mode, several steps may have the same time. */
     const uint32_t move = self->check->program.replay_step;
     if (event->t_us > self->step_us || move != self->move) {
         self->move = move;
@@ -242,16 +239,16 @@ static void print_program_event(struct path_writer *self, const struct event *ev
         self->lines = 0;
     }
 
-    /* A start is told by its command or by step 0's heading.  Leases play no part without a clock,
-     * and one without an end says no more than the role. */
+    /* A start is covered by its command or by the heading of step 0.  Leases are irrelevant in
+     * untimed mode, and an unlimited lease adds nothing to the role. */
     if (kind == EVENT_START)
         return;
     if (kind == EVENT_LEASE &&
         (!self->check->program.method.is_timed || event->lease_until_us == TIME_NEVER))
         return;
     if (kind == EVENT_STOP && self->lines <= 1)
-        return; /* the line before has said it */
-    /* That all begin as followers goes without saying. */
+        return; /* covered by the previous line */
+    /* All nodes start as followers. */
     if (kind == EVENT_ROLE && self->step == 0 && event->role == ROLE_FOLLOWER)
         return;
 
@@ -280,8 +277,8 @@ static enum err replay_programs(struct path_writer *self, FILE *trace, struct er
     trace_file_begin(&self->trace, &check->header, trace);
     const bool replayed = program_check_replay(check, &self->monitor.sink);
 
-    /* Let the time pass for which the judges still wait, as when two nodes have just begun to
-     * lead.  TIME_PAST says that they wait for nothing. */
+    /* Advance time past any pending checker deadline, for example when two nodes have just begun to
+     * lead.  TIME_PAST means that there is none. */
     const int64_t pending_us = monitor_pending_until_us(&self->monitor, self->monitor.state.now_us);
     if (pending_us != TIME_PAST)
         monitor_check_deadlines(&self->monitor, pending_us + 1);
@@ -301,7 +298,7 @@ static void on_checked_event(struct event_sink *sink, const struct event *event)
 
     self->check->violation = *event;
     self->has_violation = true;
-    self->monitor.checked_properties = 0; /* once is enough */
+    self->monitor.checked_properties = 0; /* report only the first violation */
 }
 
 enum err counterexample_replay(struct model_check *check, struct err_info *info) {

@@ -1,4 +1,4 @@
-/* A hash table from fingerprints to numbers; both are above 0.  Zeroed: empty. */
+/* A hash table from nonzero fingerprints to nonzero ids.  A zeroed struct is an empty table. */
 #pragma once
 
 #include <stddef.h>
@@ -8,11 +8,11 @@ struct index {
     struct index_entry {
         uint64_t key;
         uint32_t number;
-    } * entry; /* owned; mask + 1 of them, a power of two */
+    } * entry; /* owned; mask + 1 entries, a power of two */
     uint32_t mask, count;
 };
 
-/* The entry with this key, or the free one where it belongs.  Requires that there are entries. */
+/* Returns the entry for `key`, or the free slot where it belongs.  The table must be allocated. */
 static inline struct index_entry *index_entry(const struct index *self, uint64_t key) {
     uint32_t at = (uint32_t)(key * UINT64_C(0x9e3779b97f4a7c15) >> 32) & self->mask;
     while (self->entry[at].key != key && self->entry[at].key != 0)

@@ -1,15 +1,15 @@
-/* A cluster of programs as a model for the search: its states, and the moves between them.
+/* The state space of a cluster of node programs.
  *
- * The first message on a link arrives, arrives and will do so again, or is lost.  A node that asked
- * for a wake (a timer) is woken, at any moment.  A node crashes, also in the middle of an answer,
- * and starts again.  A leader is asked to resign, and a node is told a message of --tell.  A link
- * holds `channel` messages, and none twice in a row; further ones are lost.  Time plays no part,
- * unless the check has a clock: timed_state.c says what is different then.
+ * The first message on a link is delivered, duplicated or lost.  A node that requested a wake (a
+ * timer) is woken at any time.  A node crashes, possibly partway through a response, and restarts.
+ * A leader is asked to resign, or a node receives a --send message.  A link holds `channel`
+ * messages and never the same one twice in a row; further messages are dropped.  Time is not
+ * modelled, except in timed mode (timed_state.c).
  *
- * These are judged as in a trace of programs: S1 (at most one leader in a term), S3 (a node's term
- * never falls), S6 (a node that is followed in a term has led in it) and N1 (programs keep to the
- * node protocol).  A "calm" search has no faults and judges none of them.  It asks whether a leader
- * can still come, so it reports one as a "violation" of L1, which ends the search.
+ * The invariants are those of a trace of programs: election safety (at most one leader per term),
+ * vote and term (a node's term never decreases), known leader (a node that is followed in a term
+ * has led in it) and the node protocol.  A fault-free search checks none of them.  It tests whether
+ * a leader is still reachable, and reports one as a recovery "violation" to end the search.
  */
 #include "harness/program_model/model.h"
 
@@ -29,23 +29,24 @@
 #include "core/trace/term.h"
 #include "runtime/program/node_protocol.h"
 
-/* The budget has four bits for each kind of fault; these are its units. */
+/* The fault budget has four bits per kind of fault; these are the units. */
 enum { KILL = 1, LOSS = 1 << 4, DUPLICATE = 1 << 8, RESIGN = 1 << 12 };
 
 /* The entry of a term holds three sets of nodes, which begin at these bits. */
 enum {
-    LED = 0,                          /* have said that they lead in it */
-    MAY_HAVE_LED = EXPLORE_NODES_MAX, /* crashed before saying so; without terms, have sent */
-    FOLLOWED = 2 * EXPLORE_NODES_MAX, /* are followed in it, but had not led by then */
-    NODE_SET_MASK = (1 << EXPLORE_NODES_MAX) - 1, /* the mask of one set */
+    LED = 0, /* reported leading in the term */
+    /* Crashed before reporting it; without terms: sent a message. */
+    MAY_HAVE_LED = EXPLORE_NODES_MAX,
+    FOLLOWED = 2 * EXPLORE_NODES_MAX, /* followed in the term before having led */
+    NODE_SET_MASK = (1 << EXPLORE_NODES_MAX) - 1,
 };
 _Static_assert(FOLLOWED + EXPLORE_NODES_MAX <= 16, "three sets fit into an entry");
 
-/* PARALLEL_MIN: a level of the search with fewer states is left to one thread.
- * PERMUTATIONS_MAX: 5!, for the most nodes that can be explored.
- * ANY_MOVE: as the `broken` that is looked for, it matches every move. */
+/* PARALLEL_MIN: smaller BFS levels are expanded by one thread.
+ * PERMUTATIONS_MAX: the factorial of EXPLORE_NODES_MAX.
+ * ANY_MOVE: a value of `violated` that matches every move. */
 enum { PARALLEL_MIN = 8192, PERMUTATIONS_MAX = 120, ANY_MOVE = PROPERTY_COUNT + 1 };
-enum { SET_MOVES_MAX = 5000, SET_GROWTH_MAX = 2000 }; /* of one state; below successors_max */
+enum { SET_MOVES_MAX = 5000, SET_GROWTH_MAX = 2000 }; /* per state; below successors_max */
 
 /* The expansion of one state. */
 struct expander {
@@ -53,26 +54,25 @@ struct expander {
     const uint16_t *state;
     uint16_t *next; /* the state after the current move */
     struct successors *out;
-    bool is_exclusive;     /* programs may be asked */
-    bool has_cache_miss;   /* an answer is not in the cache; if alone, message sets have failed */
-    uint32_t added, moves; /* with message sets: messages that were new, and moves so far */
-    /* Without out->next, only one move is wanted: the first, or the first that matches.  end_move()
-     * writes it to `found`, and then sets that pointer to NULL unless it draws. */
+    bool is_exclusive;     /* no other thread runs, so programs may be queried */
+    bool has_cache_miss;   /* with exclusive access, this means that message sets failed */
+    uint32_t added, moves; /* with message sets: new messages and moves so far */
+    /* If out->next is NULL, only one move is needed.  end_move() writes it to `found`, and then
+     * clears the pointer unless this is a random walk. */
     struct transition *found;
-    const struct action *filter; /* of this kind and outcome; NULL: any */
+    const struct action *filter; /* required kind and outcome; NULL: any */
     uint8_t violated;            /* or ANY_MOVE */
     uint64_t fingerprint;
-    uint32_t rank; /* of the move that has been drawn so far */
+    uint32_t rank; /* of the best random move so far */
 };
 
-/* Returns how many more faults of one kind may happen.  `unit` is KILL, LOSS, DUPLICATE or
- * RESIGN.
- * BOUND_MAX, 15, is the mask of four bits. */
+/* Returns the remaining budget for one kind of fault.  `unit` is KILL, LOSS, DUPLICATE or RESIGN.
+ * BOUND_MAX serves as the four-bit mask. */
 static unsigned faults_left(const struct explorer *self, const uint16_t *state, unsigned unit) {
     return state[self->budget_offset] / unit & BOUND_MAX;
 }
 
-/* Returns the budget of faults at the start, packed as in a state. */
+/* Returns the initial fault budget, packed as in a state. */
 static uint16_t initial_budget(const struct explorer *self) {
     const uint8_t *bound = self->check->config.bound;
     return (uint16_t)(bound[BOUND_KILLS] * KILL + bound[BOUND_LOSSES] * LOSS +
@@ -100,8 +100,8 @@ static void dequeue_message(const struct explorer *self, uint16_t *state,
     link[self->channel - 1] = 0;
 }
 
-/* Puts the messages of an action's answer on their links, as far as its outcome sends them.  A
- * message is lost if its link is full or already ends with the same one. */
+/* Enqueues the messages that the action's outcome sends.  A message is dropped if its link is full
+ * or already ends with the same message. */
 static struct lost_sends send_all(const struct explorer *self, uint16_t *state,
                                   const struct action *action) {
     const struct step *step = &self->cache.step[action->step];
@@ -125,7 +125,7 @@ static struct lost_sends send_all(const struct explorer *self, uint16_t *state,
 
         lost.all |= UINT64_C(1) << send->bit;
         lost.repeated |= (uint64_t)repeated << send->bit;
-        /* Only a second, slower search sets tracks_full, since the flag makes more states. */
+        /* Only a second, slower search sets tracks_full, since the flag adds states. */
         if (!repeated && self->tracks_full)
             state[self->full_offset] = 1;
     }
@@ -144,15 +144,14 @@ struct lost_sends model_lost_sends(const struct explorer *self, const uint16_t *
     return send_all(self, state, &action);
 }
 
-/* ---- judging ---- */
+/* ---- invariants ---- */
 
 static bool is_checked(const struct explorer *self, enum property property) {
     return explore_checks_property(&self->check->config, property);
 }
 
-/* Returns the offset in a state of the entry for a term.
- * Each term number has self->names entries: one, or if terms are named, one for no name and one
- * for each node.  term % TERM_NAMES is that index. */
+/* Returns the offset in a state of the entry for a term.  If terms are named, each term number has
+ * one entry for no name and one per node, indexed by term % TERM_NAMES. */
 static int term_offset(const struct explorer *self, uint32_t term) {
     if (term == TERM_NONE)
         return self->links_offset - 1;
@@ -160,8 +159,8 @@ static int term_offset(const struct explorer *self, uint32_t term) {
     return self->terms_offset + (int)term_number(term) * self->entries_per_term + (int)name;
 }
 
-/* Has the node led, or may it have, in the term whose entry is at offset `at`?  Leading without
- * a term counts for every term, and if `at` is the entry for no term, every term counts. */
+/* Returns true if the node has or may have led in the term at offset `at`.  Leading without a term
+ * counts for every term, and the entry for no term matches every term. */
 static bool has_led(const struct explorer *self, const uint16_t *state, uint8_t node, int at) {
     const int none = self->links_offset - 1;
     unsigned sets = state[at] | state[none];
@@ -170,33 +169,33 @@ static bool has_led(const struct explorer *self, const uint16_t *state, uint8_t 
     return ((sets >> LED | sets >> MAY_HAVE_LED) >> node & 1) != 0;
 }
 
-/* Notes in the entry of its term that the action's node leads, or whom it follows.  Returns true
- * if it is the second node to lead in that term, which violates S1. */
+/* Records in the term's entry that the action's node leads, or which node it follows.  Returns true
+ * if it is the second leader of the term, which violates election safety. */
 static bool record_leader(struct explorer *self, uint16_t *state, const struct action *action) {
     const struct step *step = &self->cache.step[action->step];
     const int at = term_offset(self, step->term);
     const unsigned node_bit = 1u << action->node;
     const bool is_complete = action->outcome == 0;
 
-    /* Without terms, any message may have asked for the lead, so nobody is wrong to follow. */
+    /* Without terms, any message may be a leadership claim, so following its sender is valid. */
     if (step->term == TERM_NONE && step->outcome[action->outcome].send_count > 0 &&
         (state[at] & node_bit) == 0 && is_checked(self, PROPERTY_KNOWN_LEADER))
         state[at] = (uint16_t)((state[at] & ~(node_bit << FOLLOWED)) | node_bit << MAY_HAVE_LED);
 
     if (step->is_leader && (state[at] & node_bit) == 0) {
-        /* It has not said so in this term, or has crashed first; but others may have heard from
-         * it. */
+        /* The node has not reported leading in this term, or crashed first, but others may have
+         * received its messages. */
         if (!is_complete || !step->reports_leading) {
             if (is_complete || step->outcome[action->outcome].send_count > 0)
                 state[at] |= node_bit << MAY_HAVE_LED;
             return false;
         }
 
-        /* Message sets allow more than real links, so a leader there proves nothing. */
+        /* Message sets over-approximate real links, so a leader found there proves nothing. */
         if (!self->has_seen_leader && !self->check->uses_sets)
             self->has_seen_leader = true;
-        /* LED is 0, so `& SET` and `node_bit` need no shift.  Leaders without terms cannot violate
-         * S1. */
+        /* LED is 0, so no shift is needed.  Leaders without terms cannot violate election
+         * safety. */
         const bool second = (state[at] & NODE_SET_MASK) != 0 && step->term != TERM_NONE;
         state[at] =
             (uint16_t)((state[at] & ~(node_bit << MAY_HAVE_LED | node_bit << FOLLOWED)) | node_bit);
@@ -204,7 +203,7 @@ static bool record_leader(struct explorer *self, uint16_t *state, const struct a
             return true;
     }
 
-    /* If it follows a node that has not led yet, violates_known_leader() will watch that node. */
+    /* Mark a followed node that has not led yet, for violates_known_leader(). */
     if (is_complete && step->followed_leader != NODE_NONE &&
         is_checked(self, PROPERTY_KNOWN_LEADER) &&
         !has_led(self, state, step->followed_leader, at)) {
@@ -214,8 +213,8 @@ static bool record_leader(struct explorer *self, uint16_t *state, const struct a
     return false;
 }
 
-/* Is a message in flight, or may one have been lost?  It may if a link has been full, or if a
- * crash or a loss was spent: those are the units of the budget below DUPLICATE. */
+/* Returns true if a message is in flight or may have been lost: a link overflowed, or a crash or
+ * loss occurred (the budget units below DUPLICATE). */
 static bool may_have_pending_message(const struct explorer *self, const uint16_t *state) {
     bool is_pending = state[self->full_offset] != 0 ||
                       (initial_budget(self) - state[self->budget_offset]) % DUPLICATE > 0;
@@ -224,9 +223,9 @@ static bool may_have_pending_message(const struct explorer *self, const uint16_t
     return is_pending;
 }
 
-/* Is it ruled out that a node which has not led was chosen, in the term whose entry is at offset
- * `at`?  It is if another node has led that term.  Without terms it is if the node has sent no
- * message, which record_leader() records only for a node that reports no term. */
+/* Returns true if a node that has not led cannot have won the term at offset `at`, because another
+ * node led that term.  Without terms, it cannot have won if it has sent no message, which
+ * record_leader() records only for a node that reports no term. */
 static bool cannot_be_elected(const struct explorer *self, const uint16_t *state, uint8_t node,
                               int at) {
     if (at == self->links_offset - 1)
@@ -234,10 +233,9 @@ static bool cannot_be_elected(const struct explorer *self, const uint16_t *state
     return (state[at] >> LED & NODE_SET_MASK) != 0;
 }
 
-/* Returns whether S6 is violated: a node is followed in a term in which it has not led, and
- * never can.  Once that node has gone on to a later term the question is settled, and its mark
- * is taken out of `state`.  `action` has led from `before` to `state`, and has left its node in
- * `term`. */
+/* Returns true if the known-leader property is violated: a node is followed in a term in which it
+ * has not led and never can.  Once that node moves to a later term, its mark is cleared in `state`.
+ * `action` led from `before` to `state`, and left its node in `term`. */
 static bool violates_known_leader(const struct explorer *self, const uint16_t *before,
                                   uint16_t *state, const struct action *action, uint32_t term) {
     for (int at = self->terms_offset; at < self->links_offset; at++) {
@@ -246,14 +244,14 @@ static bool violates_known_leader(const struct explorer *self, const uint16_t *b
             if ((followed >> leader & 1) == 0)
                 continue;
 
-            /* Sets cannot tell whether news is still to come. */
+            /* With message sets, pending messages cannot be detected. */
             const bool is_refuted = cannot_be_elected(self, state, leader, at);
             if (self->check->uses_sets && is_refuted)
                 return true;
             if (self->check->uses_sets)
                 continue;
 
-            /* `entry_term` is the term of this entry: the inverse of term_offset(). */
+            /* The inverse of term_offset(). */
             const uint32_t number = (uint32_t)((at - self->terms_offset) / self->entries_per_term);
             const uint32_t name = (uint32_t)((at - self->terms_offset) % self->entries_per_term);
             const uint32_t entry_term =
@@ -262,11 +260,10 @@ static bool violates_known_leader(const struct explorer *self, const uint16_t *b
                 term != TERM_NONE && at != self->links_offset - 1 && term > entry_term;
             const bool settled = leader == action->node && later;
 
-            /* It is no violation yet while the followed node may still learn that it has won: a
-             * message is in flight or may have been lost, or a timer runs.  If it has just gone
-             * on to a later term, a message must be able to explain that. */
-            /* `before` is NULL only at the start, where `term` is TERM_NONE and so nothing is
-             * settled. */
+            /* There is no violation while the followed node may still learn that it won: a message
+             * is in flight or may have been lost, or a timer is running.  If the node has just
+             * moved to a later term, a message must explain that. */
+            /* `before` is NULL only for the initial state, where `settled` is false. */
             bool is_exempt = may_have_pending_message(self, settled ? before : state);
             if (settled)
                 is_exempt |= action->kind != ACTION_WAKE;
@@ -284,39 +281,36 @@ static bool violates_known_leader(const struct explorer *self, const uint16_t *b
 
 /* ---- moves ---- */
 
-/* Begins a move with a copy of the current state, and returns that copy for the caller to
- * change. */
+/* Copies the current state to self->next and returns the copy. */
 static inline uint16_t *begin_move(const struct expander *self) {
     return memcpy(self->next, self->state,
                   (size_t)self->scope.explorer->length * sizeof *self->next);
 }
 
-/* For a random walk: returns whether this move replaces the one drawn so far.  A violation beats
- * all others, then comes the sort of move that is wanted, then a message, then a wake or
- * revival, and last a fault.  Within a sort, a random number decides. */
+/* Returns true if this move replaces the random walk's current pick.  Priority, from highest: a
+ * violation, the preferred class, a message, a wake or restart, a fault.  Ties are broken
+ * randomly. */
 static bool wins_draw(struct expander *self, const struct action *action) {
     enum { FAULT, NODE_MOVE, LINK_MOVE, PREFERRED, VIOLATION };
     const int budget = self->scope.explorer->budget_offset;
     uint32_t move_class = action->from == NODE_NONE ? NODE_MOVE : LINK_MOVE;
     if (self->next[budget] != self->state[budget] || action->kind == ACTION_INJECT)
         move_class = FAULT;
-    /* scope.wanted is drawn anew for each step: FAULT, NODE_MOVE, or a higher number. */
+    /* scope.preferred_class is random for each step: FAULT, NODE_MOVE, or higher. */
     if (move_class == self->scope.preferred_class)
         move_class = PREFERRED;
     if (action->violated != PROPERTY_COUNT)
         move_class = VIOLATION;
 
-    /* The sort is in the high bits, so it counts first.  The rank is never 0, which means no
-     * move. */
+    /* Rank 0 is reserved for "no move". */
     const uint32_t rank = move_class << 24 | (1 + rng_below(self->scope.rng, 1 << 16));
     if (rank > self->rank)
         self->rank = rank;
     return rank == self->rank;
 }
 
-/* Finishes a move that has led to self->next.  In a search (out->next is set), it adds that
- * state to the successors, or notes the violation.  Otherwise the caller looks for one move, and
- * this one is kept in self->found if it matches or is drawn. */
+/* Finishes the move to self->next.  In a search (out->next is set), adds the successor or records
+ * the violation.  Otherwise saves the move in self->found if it matches or wins the draw. */
 static void end_move(struct expander *self, const struct action *action) {
     struct explorer *explorer = self->scope.explorer;
     struct successors *out = self->out;
@@ -335,11 +329,10 @@ static void end_move(struct expander *self, const struct action *action) {
         return;
     }
 
-    /* The one move that was looked for has been found already. */
+    /* The requested move has already been found. */
     if (out->next == NULL && self->found == NULL)
         return;
-    /* With message sets, a move that changes nothing is left out, and too many moves are a
-     * failure. */
+    /* With message sets, skip stuttering moves, and fail if there are too many moves. */
     if (action->violated == PROPERTY_COUNT && action->step != 0 && self->scope.uses_sets) {
         if (memcmp(self->next, self->state, bytes) == 0)
             return;
@@ -374,27 +367,26 @@ static void end_move(struct expander *self, const struct action *action) {
 
     self->found->action = *action;
     memcpy(self->found->state, self->next, bytes);
-    /* The first match stays; only a random walk goes on drawing. */
+    /* Keep the first match, except in a random walk. */
     if (self->scope.rng == NULL)
         self->found = NULL;
 }
 
-/* May another fault of this kind happen?  `unit` is KILL, LOSS, DUPLICATE or RESIGN. */
+/* `unit` is KILL, LOSS, DUPLICATE or RESIGN. */
 static bool has_fault_budget(const struct expander *self, unsigned unit) {
     return !self->scope.is_fault_free && faults_left(self->scope.explorer, self->state, unit) > 0;
 }
 
-/* Returns whether the search does not go on into a term: its number is above `highest`, or it
- * has a name and states are laid out without names. */
+/* Returns true if the term's number is above `highest`, or the term is named and the state layout
+ * has no names. */
 static bool exceeds_term_bound(const struct explorer *self, uint32_t term, uint32_t highest) {
     if (term == TERM_NONE)
         return false;
     return term_number(term) > highest || (term_is_named(term) && self->entries_per_term == 1);
 }
 
-/* Returns the step with which a node answers an input.  Returns 0 and sets self->unknown if the
- * program would have to be asked while other threads run, or if its answer with message sets is
- * wrong. */
+/* Returns the step for a node's input.  Returns 0 and sets has_cache_miss if the step is not cached
+ * and access is not exclusive, or if the response is invalid with message sets. */
 static inline uint32_t step_for(struct expander *self, uint8_t node, uint32_t input) {
     struct cache *cache = &self->scope.explorer->cache;
     const struct node_query query = { self->state[node],
@@ -419,14 +411,14 @@ static inline void add_message(struct expander *self, uint8_t from, struct send 
     *set = with;
 }
 
-/* Spends a crash of a node in `state`, whose local state is the caller's to set. */
+/* Charges a crash to the budget in `state`.  The caller sets the node's local state. */
 static void count_crash(const struct explorer *self, uint16_t *state, uint8_t node) {
     state[self->budget_offset] -= KILL;
     if (self->crashes_offset != 0)
         state[self->crashes_offset + node]++;
 }
 
-/* Forgets the crashes of nodes that can never start again, so that more states are equal. */
+/* Clears the crash counts of nodes that can never restart again, to merge states. */
 static void forget_crashes(const struct explorer *self, uint16_t *state) {
     if (self->crashes_offset == 0 || faults_left(self, state, KILL) > 0)
         return;
@@ -436,7 +428,6 @@ static void forget_crashes(const struct explorer *self, uint16_t *state) {
     }
 }
 
-/* Does a step leave everything as it is? */
 static bool is_noop(const struct explorer *self, const struct step *step) {
     const bool sets_time =
         step->wake_ms != DURATION_UNCHANGED || step->lease_ms != DURATION_UNCHANGED;
@@ -444,8 +435,8 @@ static bool is_noop(const struct explorer *self, const struct step *step) {
            !(self->now_offset != 0 && sets_time);
 }
 
-/* Gives the action's node an input, and makes a move for each outcome of its answer: the whole
- * answer, and crashes in the middle while the budget allows them.  Each move is judged. */
+/* Applies an input to the action's node, and generates and checks a move for each outcome: the
+ * complete response and, while the budget allows, crashes partway through it. */
 static void apply_input(struct expander *self, struct action action, uint32_t input) {
     struct explorer *explorer = self->scope.explorer;
     const bool fault_free = self->scope.is_fault_free;
@@ -456,7 +447,7 @@ static void apply_input(struct expander *self, struct action action, uint32_t in
     const struct step *step = &explorer->cache.step[action.step];
     if (step->is_invalid ||
         (step->term_decreases && is_checked(explorer, PROPERTY_VOTE_AND_TERM))) {
-        /* A calm search does not follow a wrong answer, and does not report it either. */
+        /* A fault-free search ignores invalid responses. */
         if (fault_free && step->is_invalid)
             return;
         action.violated = step->is_invalid ? PROPERTY_NODE_PROTOCOL : PROPERTY_VOTE_AND_TERM;
@@ -465,7 +456,7 @@ static void apply_input(struct expander *self, struct action action, uint32_t in
         return;
     }
 
-    /* A move into a term beyond the bound is only counted, but it may still settle S6. */
+    /* A move beyond the term bound is only counted, but may still violate known leader. */
     if (exceeds_term_bound(explorer, step->term, self->scope.max_term)) {
         self->out->beyond_term_bound++;
         if (fault_free)
@@ -477,11 +468,10 @@ static void apply_input(struct expander *self, struct action action, uint32_t in
         return;
     }
 
-    /* To tell a node what it ignores would only use up the bound. */
+    /* Injecting an ignored message would only use up the bound. */
     if (action.kind == ACTION_INJECT && is_noop(explorer, step))
         return;
 
-    /* --set whole-answers rules out crashes in the middle of an answer. */
     const bool crashes =
         has_fault_budget(self, KILL) && !explorer->check->config.has_atomic_responses;
     for (const uint32_t count = crashes ? step->outcome_count : 1; action.outcome < count;
@@ -502,7 +492,7 @@ static void apply_input(struct expander *self, struct action action, uint32_t in
         forget_crashes(explorer, next);
         const bool overlaps =
             explorer->now_offset != 0 && timed_apply_step(explorer, next, action.node, step);
-        /* With message sets, a node that has sent any message of an answer has sent them all. */
+        /* With message sets, sending any message of a response sends them all. */
         for (int i = 0; self->scope.uses_sets && outcome->send_count > 0 && i < step->send_count;
              i++)
             add_message(self, action.node, step->send[i]);
@@ -512,8 +502,7 @@ static void apply_input(struct expander *self, struct action action, uint32_t in
 
         /* A node that crashes midway has not reported its new term. */
         const uint32_t term = action.outcome == 0 ? step->term : TERM_NONE;
-        /* A leader that a calm search meets within the user's bound on terms shows that nodes
-         * can lead. */
+        /* A leader within the user's term bound counts even in a fault-free search. */
         if (fault_free && step->reports_leading &&
             !exceeds_term_bound(explorer, term, explorer->check->config.highest_term))
             explorer->has_seen_leader = true;
@@ -531,9 +520,8 @@ static void apply_input(struct expander *self, struct action action, uint32_t in
     }
 }
 
-/* Makes the moves for the first message on a link: it arrives, is duplicated or is lost.  At a
- * dead node it vanishes, which costs no fault.  With message sets, any message of the link may
- * arrive. */
+/* Generates the moves for the first message on a link: delivery, duplication and loss.  Dropping it
+ * at a node that is down is not a fault.  With message sets, any message of the link may arrive. */
 static inline void expand_link(struct expander *self, uint8_t from, uint8_t to) {
     const struct explorer *explorer = self->scope.explorer;
     const uint16_t body = self->state[model_link_offset(explorer, from, to)];
@@ -566,7 +554,7 @@ static inline void expand_link(struct expander *self, uint8_t from, uint8_t to) 
     end_move(self, &action);
 }
 
-/* Makes the move that wakes a node if it waits for that, or starts it again if it is dead. */
+/* Generates the move that wakes a node with a pending timer, or restarts a node that is down. */
 static void expand_node(struct expander *self, uint8_t node) {
     const struct explorer *explorer = self->scope.explorer;
     const struct local *local = &explorer->cache.local[self->state[node]];
@@ -577,14 +565,14 @@ static void expand_node(struct expander *self, uint8_t node) {
     if (local->is_alive)
         return;
 
-    /* If only one crash may happen, states need no counter: it was this node's. */
+    /* If only one crash is allowed, states have no crash counter. */
     const unsigned crashes =
         explorer->crashes_offset != 0 ? self->state[explorer->crashes_offset + node] : 1;
     action.kind = ACTION_REVIVE;
     apply_input(self, action, INPUT_INIT + 1 + crashes);
 }
 
-/* Makes the move in which a node crashes between two answers. */
+/* Generates the move in which a node crashes between two responses. */
 static void expand_kill(struct expander *self, uint8_t node) {
     struct explorer *explorer = self->scope.explorer;
     if (!has_fault_budget(self, KILL) || !explorer->cache.local[self->state[node]].is_alive)
@@ -599,7 +587,6 @@ static void expand_kill(struct expander *self, uint8_t node) {
     end_move(self, &(struct action){ ACTION_KILL, node, NODE_NONE, .violated = PROPERTY_COUNT });
 }
 
-/* Makes the moves in which a leader is asked to resign. */
 static void expand_resign(struct expander *self, uint8_t node) {
     const struct local *local = &self->scope.explorer->cache.local[self->state[node]];
     const struct action action = { ACTION_RESIGN, node, NODE_NONE, .violated = PROPERTY_COUNT };
@@ -607,7 +594,7 @@ static void expand_resign(struct expander *self, uint8_t node) {
         apply_input(self, action, INPUT_RESIGN_REQUEST);
 }
 
-/* Makes the moves in which a node is told one of the messages of --tell. */
+/* Generates the moves in which a node receives a --send message. */
 static void expand_inject(struct expander *self, uint8_t node, uint8_t message) {
     const struct explorer *explorer = self->scope.explorer;
     const struct action action = { ACTION_INJECT, node, NODE_NONE, PROPERTY_COUNT,
@@ -619,7 +606,7 @@ static void expand_inject(struct expander *self, uint8_t node, uint8_t message) 
         apply_input(self, action, INPUT_INJECTED + (uint32_t)message);
 }
 
-/* With a clock: makes the move in which time passes. */
+/* In timed mode, generates the move that advances time. */
 static void expand_wait(struct expander *self) {
     const struct explorer *explorer = self->scope.explorer;
     if (explorer->now_offset != 0 &&
@@ -629,20 +616,21 @@ static void expand_wait(struct expander *self) {
 
 /* ---- message sets ----
  *
- * Most states differ only in what is on the links, and most elections are safe whatever is there.
- * So let a link be the set of all messages that were ever sent on it, each of which may arrive at
- * any time, and again, or never (as `msgs` in Lamport's TLA+ specification of Paxos).
+ * Most states differ only in the contents of the links, and most elections are safe for any
+ * contents.  So a link can be modelled as the set of all messages ever sent on it, each of which
+ * may arrive at any time, repeatedly, or never (like `msgs` in Lamport's TLA+ specification of
+ * Paxos).
  *
- * Say that a state covers another if it has the same local states, crashes left and judges' memory,
- * and at least its messages.  Then it has every step that the other has, to a state that covers
- * the other's next one; a loss needs no step.  So if nothing is violated with sets, nothing is
- * within any bounds on links.  The converse is false: what is found here is only a suspicion.
+ * State A covers state B if it has the same local states, crash budget and checker state, and a
+ * superset of B's messages.  A then simulates every step of B; a loss needs no step.  So if no
+ * invariant is violated with sets, none is violated with links of any capacity.  The converse is
+ * false: a counterexample found with sets may be spurious.
  *
- * Adding a message keeps a state covering.  That is used in three ways, to make states equal:
- *   - A node that crashes after it has sent one message of an answer has sent them all.
- *   - What a node can send without changing is sent at once, as the only move.
- *   - So are stale messages: those that some step in the cache sends to this node in a lower term
- *     than it has now.  Then it no longer matters which of them were really sent. */
+ * Adding a message preserves covering.  Three reductions use this to merge states:
+ *  - A node that crashes after sending one message of a response has sent them all.
+ *  - Messages that a node can send without changing state are added immediately, as the only move.
+ *  - So are stale messages: those that some cached step sends to the node in a term below its own.
+ */
 
 void model_start_sets(struct explorer *self) {
     struct cache *cache = &self->cache;
@@ -650,7 +638,7 @@ void model_start_sets(struct explorer *self) {
     self->check->uses_sets = true;
     self->tried_sets = true;
     if (self->symmetry != NULL)
-        (void)model_symmetry_holds(self); /* asks for the images of all steps */
+        (void)model_symmetry_holds(self); /* also caches the images of all steps */
     memset(start + self->links_offset, 0,
            (size_t)(self->length - self->links_offset) * sizeof *start);
 
@@ -681,9 +669,9 @@ static inline void add_replies(struct expander *self, uint8_t node, uint32_t inp
         add_message(self, node, step->send[i]);
 }
 
-/* With message sets: makes the one move that adds all stale messages, and all replies that
- * change no node, until nothing more can be added.  Returns true if the state is to have no
- * other moves: this one was made, or an answer is unknown. */
+/* With message sets: generates the single move that adds all stale messages, and all replies that
+ * change no local state, up to a fixed point.  Returns true if the state needs no other moves,
+ * because this move was generated or a response is not cached. */
 static bool saturate_sets(struct expander *self) {
     const struct explorer *explorer = self->scope.explorer;
     const struct value_set *sets = explorer->cache.set;
@@ -721,8 +709,8 @@ static bool saturate_sets(struct expander *self) {
 
 /* ---- all moves ---- */
 
-/* Makes every move from self->state.  Plain crashes come first, because of two shortest paths
- * the one that is found first is shown. */
+/* Generates every move from self->state.  Plain crashes come first, because the first of several
+ * shortest paths is reported. */
 static void expand_all(struct expander *self) {
     const struct explorer *explorer = self->scope.explorer;
     if (self->scope.uses_sets && saturate_sets(self))
@@ -749,8 +737,7 @@ static void expand_all(struct expander *self) {
 }
 
 bool model_apply(const struct scope *scope, struct transition *at, struct action action) {
-    /* Only the moves that share their input with the wanted one are made, so that no other answer
-     * is asked for. */
+    /* Generate only the moves with the same input as `action`, to avoid extra queries. */
     uint16_t before[STATE_LENGTH_MAX], next[STATE_LENGTH_MAX], chosen[STATE_LENGTH_MAX];
     memcpy(before, at->state, (size_t)scope->explorer->length * sizeof *before);
     struct successors none = { .states = (uint8_t *)chosen };
@@ -783,7 +770,7 @@ bool model_find_move(const struct scope *scope, struct transition *at, uint8_t v
     self.violated = violated;
     self.fingerprint = fingerprint;
     expand_all(&self);
-    /* Callers ask only for moves that the search has made, so there must be one. */
+    /* Callers request only moves that the search has made. */
     ENSURE(self.found == NULL || scope->rng != NULL || scope->explorer->cache.err != ERR_NONE);
     return self.rank > 0;
 }
@@ -808,8 +795,8 @@ bool model_advance(struct explorer *explorer, struct transition *at, uint8_t fro
     return self.found == NULL;
 }
 
-/* Appends a part of so many numbers to the layout of a state if it is needed, and returns its
- * offset; else 0. */
+/* If `needed`, appends `count` entries to the state layout and returns their offset; else returns
+ * 0. */
 static int add_part(struct explorer *self, bool needed, int count) {
     if (!needed)
         return 0;
@@ -817,8 +804,7 @@ static int add_part(struct explorer *self, bool needed, int count) {
     return self->length - count;
 }
 
-/* Sets the offsets of the parts of a state.  All that belongs to single nodes comes before
- * `budget`. */
+/* Sets the offsets of the parts of a state.  All per-node parts precede the budget. */
 static void compute_layout(struct explorer *self) {
     const struct explore_config *config = &self->check->config;
     const bool timed = self->check->method.is_timed;
@@ -890,23 +876,24 @@ bool model_start(struct explorer *self, struct transition *out) {
     return action->violated == PROPERTY_COUNT;
 }
 
-/* ==== Symmetry: one state stands for all that differ only in the names of the nodes.
+/* ---- symmetry reduction ----
  *
- * That is sound if the nodes are interchangeable, which shows in their answers.  Each new step is
- * asked again with the names permuted in the input and in the memory, and the answer must be the
- * same with the names permuted.  Raft's nodes are interchangeable.  Where the best name wins, or a
- * ring has an order, they are not. */
+ * One state represents all states that differ only in node names.  This is sound if the nodes are
+ * interchangeable, which is verified on their responses: each new step is queried again with the
+ * names permuted in the input and the memory, and the response must be permuted in the same way.
+ * Raft nodes are interchangeable.  Nodes that rank each other by name or form a ring are not.
+ */
 
 enum table { LOCALS, VALUES, SETS, TABLES };
 
 struct symmetry {
     int count; /* of permutations; the first is the identity */
     struct permutation {
-        uint8_t to[NODES_MAX], from[NODES_MAX];          /* a node's new place, and the inverse */
-        uint8_t set[1 << EXPLORE_NODES_MAX];             /* what a set of nodes becomes */
+        uint8_t to[NODES_MAX], from[NODES_MAX]; /* a node's new position, and the inverse */
+        uint8_t set[1 << EXPLORE_NODES_MAX];    /* image of each set of nodes */
         int link[EXPLORE_NODES_MAX * EXPLORE_NODES_MAX]; /* a link's new offset */
     } permutation[PERMUTATIONS_MAX];
-    uint32_t verified_steps; /* steps */
+    uint32_t verified_steps;
     bool is_refuted;
     /* Computed on demand; 0: not yet. */
     uint16_t orbit[TABLES][CACHE_IDS_MAX + 1]; /* [table][number]: the lowest of its images */
@@ -928,7 +915,7 @@ void model_symmetry_open(struct explorer *self) {
         &self->cache, calloc(1, sizeof *symmetry + count * sizeof symmetry->orbit));
     self->symmetry = symmetry;
 
-    /* of all tuples of nodes, in lexicographic order, keep those without a repetition */
+    /* Enumerate all tuples of nodes in lexicographic order, and keep the permutations. */
     for (size_t tuple = 0; symmetry != NULL && tuple < tuples; tuple++) {
         struct permutation p = { .to = { 0 } };
         size_t digits = tuple;
@@ -952,8 +939,8 @@ void model_symmetry_open(struct explorer *self) {
 
 static uint16_t compute_image(struct explorer *self, enum table table, int p, uint16_t number);
 
-/* Returns the image of a local state, a JSON value or a set: what it becomes when the nodes are
- * renamed by permutation p.  `table` says which of the three `number` is.  Images are cached. */
+/* Returns the cached image of a local state, JSON value or set under permutation p.  `table`
+ * selects the kind of `number`. */
 static inline uint16_t image_of(struct explorer *self, enum table table, int p, uint16_t number) {
     struct symmetry *symmetry = self->symmetry;
     if (number == 0)
@@ -965,7 +952,7 @@ static inline uint16_t image_of(struct explorer *self, enum table table, int p, 
     return *image;
 }
 
-/* Computes what image_of() returns, and enters it in the cache of answers if it is new there. */
+/* Computes an image for image_of(), and interns it in the cache. */
 static uint16_t compute_image(struct explorer *self, enum table table, int p, uint16_t number) {
     const uint8_t *to = self->symmetry->permutation[p].to;
     if (table == VALUES)
@@ -990,8 +977,8 @@ static uint16_t compute_image(struct explorer *self, enum table table, int p, ui
     return cache_intern_local(&self->cache, &local);
 }
 
-/* Returns the lowest of all images of a local state, value or set.  That number is the same for
- * all that differ only in the names of the nodes. */
+/* Returns the lowest id among all images of a local state, value or set, which identifies its
+ * orbit. */
 static inline uint32_t orbit_of(struct explorer *self, enum table table, uint16_t number) {
     uint16_t *orbit = &self->symmetry->orbit[table][number];
     if (*orbit != 0)
@@ -1008,8 +995,8 @@ static inline uint32_t orbit_of(struct explorer *self, enum table table, uint16_
     return lowest;
 }
 
-/* Is outcome k of `other` what outcome i of `step` becomes under permutation p?  It must lead to
- * the renamed local state, and send the renamed messages, in the same order on each link. */
+/* Returns true if outcome k of `other` is the image of outcome i of `step` under permutation p: it
+ * has the renamed local state and the renamed messages, in the same order on each link. */
 static bool is_image(struct explorer *self, int p, const struct step *step, uint32_t i,
                      const struct step *other, uint32_t k) {
     const struct step_outcome *outcome = &step->outcome[i];
@@ -1024,8 +1011,7 @@ static bool is_image(struct explorer *self, int p, const struct step *step, uint
             continue;
 
         const uint8_t to = self->symmetry->permutation[p].to[send->to];
-        /* Its twin is the first message of outcome k to the renamed receiver that is not matched
-         * yet. */
+        /* Find the first unmatched message of outcome k to the renamed receiver. */
         const struct send *match = other->send, *end = match + other->send_count;
         while (match < end && (match->to != to || (unmatched >> match->bit & 1) == 0))
             match++;
@@ -1038,8 +1024,8 @@ static bool is_image(struct explorer *self, int p, const struct step *step, uint
     return true;
 }
 
-/* Asks for step `number` again with the nodes renamed by permutation p, in its local state and
- * in its input.  Returns whether the answer is the old one, renamed in the same way. */
+/* Queries step `number` with its local state and input permuted by p.  Returns true if the response
+ * is the image of the original response. */
 static bool is_symmetric_step(struct explorer *self, int p, uint32_t number) {
     struct cache *cache = &self->cache;
     const uint16_t local = image_of(self, LOCALS, p, cache->step[number].local);
@@ -1050,8 +1036,8 @@ static bool is_symmetric_step(struct explorer *self, int p, uint32_t number) {
         input = from << 16 | image_of(self, VALUES, p, (uint16_t)input);
     }
 
-    /* The renamed input may never occur in a run: a wrong answer to it disproves symmetry, but is
-     * not blamed on the program. */
+    /* The permuted input may be unreachable, so an invalid response refutes symmetry but is not a
+     * violation. */
     const struct node_query query = { local, cache->step[number].now_ms, input };
     const uint32_t image = cache->err == ERR_NONE ? cache_step(cache, query, QUERY_SPECULATIVE) : 0;
     if (image == 0)
@@ -1068,7 +1054,7 @@ static bool is_symmetric_step(struct explorer *self, int p, uint32_t number) {
         (other->wake_ms != step->wake_ms || other->lease_ms != step->lease_ms))
         return false;
 
-    /* The outcomes are in the order of the answer's lines, which renaming may change. */
+    /* Renaming may reorder the lines of the response, and thus the outcomes. */
     for (uint32_t i = 0; i < step->outcome_count; i++) {
         uint32_t k = 0;
         while (k < other->outcome_count && !is_image(self, p, step, i, other, k))
@@ -1100,7 +1086,7 @@ void model_symmetry_apply(struct explorer *self, int p, const uint16_t *state, u
     for (int i = 0; i < nodes; i++)
         out[permutation->to[i]] = image_of(self, LOCALS, p, state[i]);
 
-    /* Further parts with a number for each node; those of `slow_offset` are sets of nodes. */
+    /* The other per-node parts.  The slow-link entries are sets of nodes. */
     for (int part = nodes; part < self->budget_offset; part += nodes) {
         for (int i = 0; i < nodes; i++)
             out[part + permutation->to[i]] =
@@ -1129,8 +1115,8 @@ void model_symmetry_apply(struct explorer *self, int p, const uint16_t *state, u
 }
 
 int model_symmetry_canonicalize(struct explorer *self, const uint16_t *state, uint16_t *out) {
-    /* It sorts the nodes by a hash that does not depend on names.  Where hashes are equal, several
-     * permutations do that, and the one that gives the lowest state wins. */
+    /* Sort the nodes by a name-independent hash.  On ties, choose the permutation that gives the
+     * lexicographically lowest state. */
     const int nodes = self->nodes, channel = self->channel;
     const uint16_t *link = state + self->links_offset;
     const enum table table = self->check->uses_sets ? SETS : VALUES;
@@ -1176,9 +1162,9 @@ int model_symmetry_canonicalize(struct explorer *self, const uint16_t *state, ui
     return chosen;
 }
 
-/* ==== The model for the search. */
+/* ---- search callbacks ---- */
 
-/* Gives the search its only start state, as a move that changes nothing. */
+/* Emits the only initial state. */
 static void start(void *context, uint32_t index, struct successors *out) {
     const struct scope *scope = context;
     uint16_t next[STATE_LENGTH_MAX];
@@ -1188,9 +1174,8 @@ static void start(void *context, uint32_t index, struct successors *out) {
     end_move(&self, &(struct action){ .violated = PROPERTY_COUNT });
 }
 
-/* Gives the search the successors of a state.  Programs can be asked only while this thread is
- * `is_exclusive`; if it is not and an answer is missing, EXPAND_RETRY_EXCLUSIVE asks the search to
- * call again when it is. */
+/* Emits the successors of a state.  Programs can be queried only with exclusive access; on a cache
+ * miss without it, EXPAND_RETRY_EXCLUSIVE asks the search to retry. */
 static enum expansion expand(void *context, const uint8_t *state, size_t bytes, bool is_exclusive,
                              struct successors *out) {
     const struct scope *scope = context;
@@ -1201,13 +1186,12 @@ static enum expansion expand(void *context, const uint8_t *state, size_t bytes, 
     expand_all(&self);
     if (!is_exclusive)
         return self.has_cache_miss ? EXPAND_RETRY_EXCLUSIVE : EXPANDED;
-    /* While alone, `has_cache_miss` means that message sets grew too much or met a wrong answer, or
-     * that the cache has an error already.  program_check_run() then tries again without sets. */
+    /* With exclusive access, a miss means that message sets grew too large or hit an invalid
+     * response, or that the cache has failed.  program_check_run() then retries without sets. */
     if (self.has_cache_miss)
         cache_fail(&scope->explorer->cache, ERR_BUDGET, "message sets have failed");
 
-    /* The search counts `bytes` towards its limit on memory: the cache, and the leaderless
-     * states that are kept for judging L1. */
+    /* Counted against the memory limit of the search. */
     scope->explorer->bytes = scope->explorer->cache.bytes + scope->explorer->quiescent.end;
     if (scope->uses_symmetry && !model_symmetry_holds(scope->explorer))
         return EXPAND_ABORT;
@@ -1215,8 +1199,8 @@ static enum expansion expand(void *context, const uint8_t *state, size_t bytes, 
     return scope->explorer->cache.err == ERR_NONE ? EXPANDED : EXPAND_ABORT;
 }
 
-/* Computes ahead all that threads would compute on demand, so that they only read.  Returns
- * false after an error. */
+/* Precomputes all lazily cached data, so that worker threads only read.  Returns false after an
+ * error. */
 static bool prepare(void *context) {
     const struct scope *scope = context;
     struct explorer *self = scope->explorer;
@@ -1249,7 +1233,8 @@ struct model model_for_search(struct scope *scope) {
                            .bytes_max = (size_t)self->length * sizeof *scope->start,
                            .parallel_min = PARALLEL_MIN,
                            .finish_level =
-                               !scope->is_fault_free && !scope->uses_sets, /* else any will do */
+                               /* Otherwise any violation will do. */
+                           !scope->is_fault_free && !scope->uses_sets,
                            .bytes = &self->bytes,
                            .initial_state = start,
                            .expand = expand,

@@ -1,4 +1,4 @@
-/* Runs the search that suits the nodes, and says what came of it in the same terms for both. */
+/* Dispatches to the search for the built-in election or for programs, and unifies their results. */
 #include "harness/program_model/model_check.h"
 
 #include "harness/program_model/counterexample.h"
@@ -49,7 +49,7 @@ static enum err search_election(struct model_check *self, struct err_info *info)
 /* ---- programs ---- */
 
 static enum model_check_outcome outcome_of_programs(const struct program_check *programs) {
-    /* A signal may have reached the programs, too, and then it is no mistake that they end. */
+    /* The signal may also have reached the programs, so their exit is not a violation. */
     if (signals_pending() != 0 &&
         (programs->has_memory_gap || programs->violated == PROPERTY_NODE_PROTOCOL))
         return MODEL_CHECK_STOPPED;
@@ -99,14 +99,14 @@ static bool can_check(const struct model_check *self, enum property property) {
            (property_info(property)->traits & IS_MODEL_CHECKED) != 0;
 }
 
-/* Adds the properties of these nodes at which the search has not looked at all. */
+/* Marks the applicable properties that the search did not check. */
 static void mark_unchecked(struct model_check *self) {
     for (enum property property = 0; property < properties_in_use(); property++) {
         enum unchecked_reason *reason = &self->unchecked.reason[property];
         if (!property_applies(property, self->header.subject, QUORUM_MAJORITY))
             continue;
 
-        /* The node protocol includes that `memory` is complete, which is tested last. */
+        /* The node protocol requires `memory` to be complete, which is verified last. */
         if (property == PROPERTY_NODE_PROTOCOL)
             *reason = self->stats.limit == LIMIT_INTERRUPT ? UNCHECKED_STOPPED : UNCHECKED_NONE;
         else if (!can_check(self, property))

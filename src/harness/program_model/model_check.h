@@ -1,5 +1,5 @@
-/* One run of the model checker, on the built-in election or on programs: it searches, shrinks the
- * counterexample and replays it. */
+/* One run of the model checker on the built-in election or on node programs: search, shrink the
+ * counterexample, and replay it. */
 #pragma once
 
 #include <stdbool.h>
@@ -16,23 +16,23 @@
 #include "core/trace/property.h"
 
 enum model_check_outcome {
-    MODEL_CHECK_PASSED,       /* in all states within the bounds */
+    MODEL_CHECK_PASSED,       /* no violation within the bounds */
     MODEL_CHECK_STOPPED,      /* by stats.limit */
-    MODEL_CHECK_PARTIAL,      /* it has come to its end, but had to leave moves out */
-    MODEL_CHECK_INCONCLUSIVE, /* see program.doubt */
+    MODEL_CHECK_PARTIAL,      /* finished, but had to skip some moves */
+    MODEL_CHECK_INCONCLUSIVE, /* see program.inconclusive_reason */
     MODEL_CHECK_REJECTED,     /* see `rejection` */
-    MODEL_CHECK_VIOLATED,     /* only this one has a counterexample */
+    MODEL_CHECK_VIOLATED,     /* the only outcome with a counterexample */
     MODEL_CHECK_MEMORY_GAP,   /* see program.gap */
-    MODEL_CHECK_NO_LEADER,    /* in any state */
+    MODEL_CHECK_NO_LEADER,    /* no reachable state has a leader */
 };
 
 enum { COUNTEREXAMPLE_TEXT_BYTES = 1 << 17 };
 
 struct model_check {
     /* The caller sets these three and zeroes the rest. */
-    struct model_request request; /* the search completes its config */
-    struct trace_header header;   /* it becomes that of the counterexample */
-    const char *trace_path;       /* the file for that, or NULL */
+    struct model_request request; /* its config is completed by the search */
+    struct trace_header header;   /* becomes the header of the counterexample */
+    const char *trace_path;       /* file for the counterexample, or NULL */
 
     enum model_check_outcome outcome;
     struct err_info rejection; /* why these nodes cannot be explored */
@@ -40,20 +40,21 @@ struct model_check {
     int64_t search_us; /* real time */
     struct unchecked unchecked;
     struct explore_result election;
-    struct program_check program; /* one of these two stays zero */
+    struct program_check program; /* only one of `election` and `program` is used */
 
     /* The counterexample. */
     struct event violation;
-    int steps_before_shrinking; /* before that of the election was shrunk */
+    int steps_before_shrinking; /* built-in election only */
     bool is_from_walk;
     bool has_trace;
-    char steps[COUNTEREXAMPLE_TEXT_BYTES]; /* lines */
+    char steps[COUNTEREXAMPLE_TEXT_BYTES]; /* text, one or more lines per step */
 };
 
-/* ERR_NO_MEMORY, and the errors of starting a program and of counterexample_replay(). */
+/* Runs the model checker.  Errors: ERR_NO_MEMORY, and those of starting a program and of
+ * counterexample_replay(). */
 enum err model_check_run(struct model_check *self, struct err_info *info);
 
-/* Returns the property that the nodes have failed, or PROPERTY_COUNT. */
+/* Returns the violated property, or PROPERTY_COUNT. */
 enum property model_check_failed_property(const struct model_check *self);
 
 static inline bool model_check_has_programs(const struct model_check *self) {

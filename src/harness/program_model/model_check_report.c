@@ -1,4 +1,5 @@
-/* Bounds are told as the settings that give them, so a result shows what can be raised. */
+/* Formats the result of a model check.  Bounds are printed as settings, so that users see what they
+ * can raise. */
 #include "harness/program_model/model_check_report.h"
 
 #include <inttypes.h>
@@ -22,7 +23,7 @@
 #include "runtime/io/writer.h"
 
 enum { DESCRIPTION_BYTES = 4000 };
-enum { MANY_RESPONSES = 20000 }; /* a Raft of five nodes has fewer */
+enum { MANY_RESPONSES = 20000 }; /* more than a five-node Raft needs */
 
 static const char *limit_name(const struct model_check *self) {
     static const char *const names[] = { [LIMIT_NONE] = "none",
@@ -37,7 +38,7 @@ static int count_steps(const struct model_check *self) {
                                           : self->election.path.length;
 }
 
-/* ---- what was searched ---- */
+/* ---- coverage ---- */
 
 static void add_faults(const struct explore_config *config, struct text *out) {
     text_addf(out, "%d nodes with kills=%d", config->elect.nodes, config->bound[BOUND_KILLS]);
@@ -71,7 +72,7 @@ static void add_coverage(const struct model_check *self, struct text *out) {
     add_bounds(self, out);
 }
 
-/* ---- the reason ---- */
+/* ---- reason ---- */
 
 static void add_skipped(const struct model_check *self, struct text *out) {
     const uint64_t undecided = self->election.liveness.undecided_states;
@@ -120,7 +121,7 @@ static void describe_reason(const struct model_check *self, struct text *out) {
     }
 }
 
-/* ---- remarks ---- */
+/* ---- notes ---- */
 
 static void add_counterexample_heading(const struct model_check *self, struct text *out) {
     const int steps = count_steps(self);
@@ -240,9 +241,9 @@ void model_check_report_fill(const struct model_check *check, struct results *re
     }
 }
 
-/* ---- what was not explored ---- */
+/* ---- limitations of the model ---- */
 
-/* May a leader be asked to resign, by --set resigns or by a message of --tell? */
+/* Returns true if a leader can be asked to resign, through --set resigns or a --send message. */
 static bool explores_resigning(const struct explore_config *config) {
     for (int i = 0; i < config->message_count && config->max_injections > 0; i++) {
         const char *type = json_find(strchr(config->messages[i], '{'), "type");

@@ -1,12 +1,12 @@
-/* Puts the result of a check into words. */
+/* Formats the result of a model check. */
 #pragma once
 
 #include "harness/program_model/model_check.h"
 #include "campaign/results.h"
 
-/* Replaces the reason, remarks, story and facts of an entry. */
+/* Replaces the reason, notes, incident summary and facts of `entry`. */
 void model_check_report_fill(const struct model_check *check, struct results *results,
                              struct entry *entry);
 
-/* Adds to the notes what the model leaves out, beside what its bounds say. */
+/* Appends to the notes of `results` what the model omits, apart from its bounds. */
 void model_check_report_limitations(const struct model_check *check, struct results *results);

@@ -1,4 +1,4 @@
-/* Checks that the built-in election fits the model. */
+/* Validates a model check request for the built-in election. */
 #include "harness/program_model/model_request.h"
 
 #include <inttypes.h>

@@ -1,14 +1,13 @@
-/* Runs the search over the states of the user's programs, looks for stuck
- * states, and replays a counterexample.
+/* Searches the state space of node programs, looks for states that cannot recover, and replays a
+ * counterexample.
  *
- * A check begins without a clock.  If the programs turn out to look at `now_ms` or to report
- * leases, it begins again with one (timed_state.c): first with random runs (timed_runs.c), and
- * then, with an empty cache, with the exhaustive search.  `method` says which of these it is.
+ * A check starts untimed.  If the programs read `now_ms` or report leases, it restarts in timed
+ * mode (timed_state.c): first with random runs (timed_runs.c), then with an empty cache and an
+ * exhaustive search.  `method` records the current mode.
  *
- * Two reductions make the search smaller.  With "symmetry", one state stands for all renamings
- * of the nodes.  With "message sets", a link is the set of all that was ever sent on it.  That
- * allows more than real links do: what holds with sets holds, but a violation is only a
- * suspicion.
+ * Two reductions shrink the search.  With symmetry, one state represents all permutations of the
+ * nodes.  With message sets, a link is the set of all messages ever sent on it.  That
+ * over-approximates real links: a pass is sound, but a counterexample may be spurious.
  */
 #include "harness/program_model/program_check.h"
 
@@ -45,27 +44,25 @@
 #include "runtime/program/process.h"
 #include "runtime/threads/buffer.h"
 
-#define STUCK_US (100 * US_PER_S) /* longer than any counterexample lasts */
+#define STUCK_US (100 * US_PER_S) /* longer than any counterexample */
 enum {
-    ARRIVALS_MAX = 1000,      /* nodes that still send after so many will go on for ever */
-    SUSPECTS_MAX = 20,        /* states from which every continuation is tried, */
-    SUSPECT_STATES = 1 << 20, /* with at most so many states each, */
-    SUSPECT_TERMS = 2,        /* and so many more terms */
-    SET_STATES = 1 << 20,     /* with message sets, in the first pass */
-    PASS_GROWTH = 8,          /* each further one allows so many times more */
-    LATE_WAKES = 40,          /* in which a leader may come after all, before nodes are accused */
-    GAP_TRIALS = 3,           /* in which a gap in `memory` has to be the same */
+    ARRIVALS_MAX = 1000,      /* nodes still sending after this many are assumed never to stop */
+    SUSPECTS_MAX = 20,        /* suspect states that get a full fault-free search */
+    SUSPECT_STATES = 1 << 20, /* state limit of each such search */
+    SUSPECT_TERMS = 2,        /* additional terms in each such search */
+    SET_STATES = 1 << 20,     /* state limit of the first pass with message sets */
+    PASS_GROWTH = 8,          /* growth factor of the limits per pass */
+    LATE_WAKES = 40,          /* extra wakes to try before reporting that no leader is elected */
+    GAP_TRIALS = 3,           /* repetitions that must show the same gap in `memory` */
     WALK_STEPS_MAX = 50,
-    SHRINK_BUDGET =
-        50000,      /* steps of walks after one has found something, then states of a search */
-    ROUNDS_MAX = 8, /* of wakes, in which a stuck ring may come back to a state */
+    SHRINK_BUDGET = 50000, /* steps of walks, then states of a search, spent on shrinking */
+    ROUNDS_MAX = 8,        /* rounds of wakes in which to look for a cycle */
 };
 
-/* ---- the path to a violation ---- */
+/* ---- counterexample path ---- */
 
-/* Appends a copy of the last move to the path, and returns it; or NULL if there is no memory. */
+/* Appends a copy of the last move to the path and returns it, or NULL if out of memory. */
 static struct transition *extend_path(struct explorer *self) {
-    /* The path holds the start state, the steps so far, and the new one. */
     struct transition *path = cache_check_allocation(
         &self->cache, realloc(self->path, (self->check->steps + 2) * sizeof *path));
     if (path == NULL)
@@ -77,14 +74,12 @@ static struct transition *extend_path(struct explorer *self) {
     return path;
 }
 
-/* Fills self->path with the moves to state number `state` of the search, which has kept only the
- * fingerprints on the way.  Unless `violated` is PROPERTY_COUNT, the move from there that violates
- * it comes last. */
+/* Reconstructs self->path to state number `state` from the fingerprints that the search stored.
+ * Unless `violated` is PROPERTY_COUNT, appends the move that violates it. */
 static void find_path(struct scope scope, const struct search *search, uint32_t state,
                       uint8_t violated) {
     struct explorer *self = scope.explorer;
     struct search_path states;
-    /* This gives the number of steps, and the fingerprint after each in an array for us to free. */
     if (!search_path(search, state, &states))
         cache_fail(&self->cache, ERR_NO_MEMORY, NULL);
     const uint32_t steps = states.length + (violated != PROPERTY_COUNT);
@@ -93,13 +88,13 @@ static void find_path(struct scope scope, const struct search *search, uint32_t 
 
     struct transition *path = self->path;
 
-    /* With symmetry, the moves lead to a renaming of that state.  Undo it all along the path. */
+    /* With symmetry, the moves lead to a permutation of that state. */
     if (scope.uses_symmetry && self->cache.err == ERR_NONE) {
         uint16_t renamed[STATE_LENGTH_MAX];
         for (uint32_t i = 0; i < states.length; i++)
             (void)model_find_move(&scope, &path[i], PROPERTY_COUNT, states.fingerprint[i]);
 
-        /* Rename the whole path so that its last state is the one that the search has kept. */
+        /* Permute the whole path so that it ends in the state that the search stored. */
         const int permutation =
             model_symmetry_canonicalize(self, path[states.length].state, renamed);
         for (uint32_t i = 0; i < states.length; i++) {
@@ -121,17 +116,17 @@ static void find_path(struct scope scope, const struct search *search, uint32_t 
     free(states.fingerprint);
 }
 
-/* ---- L1: states from which no node can ever lead, although the faults are over ----
+/* ---- recovery: states from which no leader is reachable after the faults have ended ----
  *
- * Every message arrives some time, so it is enough to look at the states without one.  From most of
- * them a leader comes as soon as the timers run out one by one.  From the others every
- * continuation is tried; dead nodes may return in it.
+ * Every message eventually arrives, so only states without messages need checking.  Most of them
+ * elect a leader as soon as the timers fire one by one.  The others get a full fault-free search,
+ * in which nodes may restart.
  *
- * A cycle that can be left does not count: timers that always run out at the wrong moment can keep
- * any election from ending (Fischer, Lynch and Paterson, 1985). */
+ * A cycle with an exit is not a violation: badly timed timeouts can keep any election from
+ * terminating (Fischer, Lynch and Paterson, 1985).
+ */
 
-/* A state without a leader or a message in flight.  `number` and `depth` are those in the
- * search. */
+/* A state without a leader or messages in flight, with its number and depth in the search. */
 struct quiescent_state {
     uint64_t fingerprint;
     uint32_t depth, number;
@@ -143,9 +138,8 @@ static size_t quiescent_state_bytes(const struct explorer *self) {
     return sizeof(struct quiescent_state) + ((size_t)self->length + 3) / 4 * sizeof(uint64_t);
 }
 
-/* Is called by the search, from any thread, for each state.  It keeps those without a leader or
- * a message in self->quiet.  With message sets only the leader counts, since their messages may
- * all be lost.  Returns false if there is no memory. */
+/* Visitor that saves states without a leader or messages.  Called from any thread.  With message
+ * sets, messages are ignored, since they may all be lost.  Returns false if out of memory. */
 static bool save_if_quiescent(void *context, const uint8_t *bytes, uint32_t number,
                               uint32_t depth) {
     struct explorer *self = ((const struct scope *)context)->explorer;
@@ -179,8 +173,8 @@ static bool save_if_quiescent(void *context, const uint8_t *bytes, uint32_t numb
     return reserved;
 }
 
-/* Orders quiet states by depth, and then by fingerprint, so that threads do not change the
- * order. */
+/* Orders states by depth, then by fingerprint, so that the order is independent of thread
+ * scheduling. */
 static int compare_quiescent(const void *a, const void *b) {
     const struct quiescent_state *one = a, *other = b;
     if (one->depth != other->depth)
@@ -188,22 +182,22 @@ static int compare_quiescent(const void *a, const void *b) {
     return (one->fingerprint > other->fingerprint) - (one->fingerprint < other->fingerprint);
 }
 
-/* One continuation without faults. */
+/* One fault-free continuation. */
 struct walk {
     struct explorer *explorer;
     struct transition at;
-    bool is_recording;                  /* its steps are appended to the path */
-    bool has_seen_leader, has_overflow; /* a node has led; a message has found its link full */
+    bool is_recording; /* steps are appended to the path */
+    bool has_seen_leader, has_overflow;
 };
 
-/* Delivers the first message from `from` to `node`, or wakes or revives `node` if `from` is
- * NODE_NONE.  Returns false if there is no such move, or if a node has led already. */
+/* Delivers the first message from `from` to `node`, or wakes or restarts `node` if `from` is
+ * NODE_NONE.  Returns false if the move is not enabled or a node has already led. */
 static bool walk_step(struct walk *self, uint8_t from, uint8_t node) {
     if (self->has_seen_leader ||
         !model_advance(self->explorer, &self->at, from, node, &self->has_overflow))
         return false;
 
-    /* In a search without faults, the model reports a leader as a "violation" of L1. */
+    /* A fault-free search reports a leader as a recovery "violation". */
     self->has_seen_leader = self->at.action.violated == PROPERTY_RECOVERY;
     struct transition *last = self->is_recording ? extend_path(self->explorer) : NULL;
     if (last != NULL)
@@ -211,7 +205,7 @@ static bool walk_step(struct walk *self, uint8_t from, uint8_t node) {
     return true;
 }
 
-/* Wakes or revives a node, and delivers all the messages that come of it. */
+/* Wakes or restarts a node, and delivers all resulting messages. */
 static void walk_wake(struct walk *self, int node) {
     const int nodes = self->explorer->nodes;
     bool moved = walk_step(self, NODE_NONE, (uint8_t)node);
@@ -223,7 +217,7 @@ static void walk_wake(struct walk *self, int node) {
     }
 }
 
-/* Begins in a state, and revives its dead nodes. */
+/* Starts a walk in `state`, and restarts the nodes that are down. */
 static void walk_begin(struct walk *self, const uint16_t *state) {
     const struct explorer *explorer = self->explorer;
     memcpy(self->at.state, state, (size_t)explorer->length * sizeof *state);
@@ -233,12 +227,12 @@ static void walk_begin(struct walk *self, const uint16_t *state) {
     }
 }
 
-/* Does a leader come, in any term, within so many wakes of one node alone, or of all in turn,
- * beginning with any?  The result is true also if a message found its link full, since that one
- * might have made a leader. */
+/* Returns true if a leader is elected in any term within `wakes` wakes, either of a single node or
+ * round-robin from any node.  Also returns true if a link overflowed, since the dropped message
+ * might have elected a leader. */
 static bool elects_within(struct explorer *self, const uint16_t *state, int wakes) {
     struct walk walk = { .explorer = self };
-    /* The first `nodes` attempts each wake one node, and the others all in turn. */
+    /* The first `nodes` attempts each wake one node; the others are round-robin. */
     for (int attempt = 0; attempt < 2 * self->nodes && !walk.has_seen_leader; attempt++) {
         walk_begin(&walk, state);
         for (int i = 0; i < wakes; i++)
@@ -248,15 +242,14 @@ static bool elects_within(struct explorer *self, const uint16_t *state, int wake
     return walk.has_seen_leader || walk.has_overflow;
 }
 
-/* A quick test of a quiet state.  How many wakes it tries is not critical: a state that fails here
+/* Tests a quiescent state cheaply.  The number of wakes is not critical, because a state that fails
  * is searched in full. */
 static bool elects_soon(struct explorer *self, const uint16_t *state) {
     return elects_within(self, state, 2 * self->nodes);
 }
 
-/* Searches every continuation of a state without faults, up to SUSPECT_TERMS more terms.
- * Returns true if no node leads in any of them.  If there are too many to tell, it returns false
- * and marks L1 as not judged. */
+/* Returns true if no leader is reachable from `state` without faults and within SUSPECT_TERMS more
+ * terms.  If the search hits a limit, marks recovery as unchecked and returns false. */
 static bool is_leader_unreachable(struct explorer *self, const uint16_t *state,
                                   struct search_limits limits) {
     struct scope fault_free = {
@@ -273,8 +266,7 @@ static bool is_leader_unreachable(struct explorer *self, const uint16_t *state,
     const struct model model = model_for_search(&fault_free);
     struct search_stats stats = { .limit = LIMIT_MEMORY };
     search_close(search_run(&model, &limits, &stats));
-    /* The model reports a leader as a "violation" of L1; the property + 1 is above the lowest 8
-     * bits. */
+    /* The model reports a leader as a recovery "violation"; see model_for_search(). */
     if (stats.violation_rank >> 8 == PROPERTY_RECOVERY + 1)
         return false;
     if (stats.limit != LIMIT_NONE)
@@ -283,19 +275,18 @@ static bool is_leader_unreachable(struct explorer *self, const uint16_t *state,
     return stats.limit == LIMIT_NONE;
 }
 
-/* Looks among the quiet states for one from which no node can ever lead.  Returns the number of
- * the one nearest to the start, or STATE_NONE.  States after a full link are left out, since our
- * bound may be to blame there. */
+/* Returns the number of the shallowest quiescent state from which no leader is reachable, or
+ * STATE_NONE.  Skips states after a link overflow, which may be an artifact of the bound. */
 static uint32_t find_stuck(struct explorer *self, const struct search_limits *limits) {
     struct cache *cache = &self->cache;
     const size_t stride = quiescent_state_bytes(self), count = self->quiescent.end / stride;
     if (count > 0)
         qsort(self->quiescent.data, count, stride, compare_quiescent);
-    bool timers = false; /* without them, a node cannot notice that something was lost */
+    bool timers = false; /* without timers, a node cannot detect a loss */
     for (uint32_t i = 1; i <= cache->local_count; i++)
         timers |= cache->local[i].has_timer;
 
-    struct index tried = { 0 }; /* only the local states decide what follows */
+    struct index tried = { 0 }; /* keyed by the local states, which determine the future */
     enum search_limit *limit = &self->check->stats.limit;
     uint32_t stuck = STATE_NONE, suspects = 0;
 
@@ -303,14 +294,14 @@ static uint32_t find_stuck(struct explorer *self, const struct search_limits *li
         const struct quiescent_state *quiescent =
             (const struct quiescent_state *)(self->quiescent.data + i * stride);
         const uint16_t *state = quiescent->state;
-        /* What belongs to single nodes comes before the budget. */
+        /* The per-node parts precede the budget. */
         const uint64_t key = search_fingerprint(state, (size_t)self->budget_offset * sizeof *state);
         if (state[self->full_offset] != 0 || (!timers && model_fault_count(self, state) > 0))
             continue;
         if (index_find(&tried, key) != 0)
             continue;
 
-        /* `tried` serves as a set: any number but 0 says that the key is in it. */
+        /* `tried` is used as a set. */
         (void)cache_index_add(cache, &tried, key, 1);
         if (search_is_interrupted(limits))
             *limit = LIMIT_INTERRUPT;
@@ -331,11 +322,9 @@ static uint32_t find_stuck(struct explorer *self, const struct search_limits *li
     return cache->err == ERR_NONE ? stuck : STATE_NONE;
 }
 
-/* Extends the path beyond a stuck state, to show what goes on there: each timer runs out in
- * turn, until a state repeats (self->loop) or nothing can happen.  If neither comes about, terms
- * rise for ever (self->race), and only the first round is kept.
- * self->stuck is the length of the path up to that state, and self->loop the number of last
- * steps that repeat. */
+/* Extends the path beyond a stuck state by firing the timers round-robin, until a state repeats or
+ * no move is enabled.  If neither happens, terms rise forever, and only the first round is kept.
+ * Sets stuck_step, loop_length and has_unbounded_terms. */
 static void extend_stuck_path(struct explorer *self) {
     uint32_t *steps = &self->check->steps, first_round = 0;
     struct walk walk = { .explorer = self, .is_recording = true };
@@ -348,7 +337,7 @@ static void extend_stuck_path(struct explorer *self) {
         for (int node = 0; node < self->nodes; node++)
             walk_wake(&walk, node);
         if (*steps == before)
-            return; /* nothing can happen any more */
+            return; /* deadlock */
         for (uint32_t i = revived; i < *steps; i++) {
             const size_t bytes = (size_t)self->length * sizeof *walk.at.state;
             if (memcmp(self->path[i].state, walk.at.state, bytes) != 0)
@@ -365,15 +354,14 @@ static void extend_stuck_path(struct explorer *self) {
     self->has_unbounded_terms = true;
 }
 
-/* ---- the whole check ---- */
+/* ---- search strategy ---- */
 
 /* A GUIDED search passes only through the local states that mark_path() has marked. */
 enum search_mode { PLAIN, SYMMETRIC, GUIDED };
 
-/* Runs one search of at most `states` states, then looks for a stuck state, and leaves the
- * result in self->check and self->path.  If it stops at `states`, before the user's limit, it
- * does not judge L1.  Returns false after an error, or if it relied on symmetry and the nodes
- * turned out not to be interchangeable. */
+/* Runs one search of at most `states` states, then checks recovery, and leaves the result in
+ * self->check and self->path.  Recovery is not checked if the search stops at `states`, below the
+ * user's limit.  Returns false after an error, or if symmetry was assumed and refuted. */
 static bool search_states(struct explorer *self, struct search_limits limits, uint64_t states,
                           enum search_mode mode) {
     struct program_check *check = self->check;
@@ -406,7 +394,7 @@ static bool search_states(struct explorer *self, struct search_limits limits, ui
 
     const bool valid = self->cache.err == ERR_NONE && (!symmetric || model_symmetry_holds(self));
     const bool is_truncated = check->stats.limit == LIMIT_STATES && states < limits.states_max;
-    /* Without any leader the whole check fails anyway, so L1 needs check->led, too. */
+    /* If no state has a leader the check fails anyway, so recovery is checked only if one has. */
     const bool checks_recovery =
         explore_checks_property(&check->config, PROPERTY_RECOVERY) && !is_truncated;
     if (valid && check->stats.violation_rank != 0) {
@@ -415,7 +403,7 @@ static bool search_states(struct explorer *self, struct search_limits limits, ui
     } else if (valid && checks_recovery && check->has_seen_leader) {
         const uint32_t stuck = find_stuck(self, &limits);
 
-        /* Programs that leave something to chance may only seem to be stuck. */
+        /* Randomized programs may only appear to be stuck. */
         if (stuck != STATE_NONE && cache_depends_on_seed(&self->cache)) {
             check->unchecked.reason[PROPERTY_RECOVERY] = UNCHECKED_DEPENDS_ON_SEED;
         } else if (stuck != STATE_NONE) {
@@ -430,15 +418,14 @@ static bool search_states(struct explorer *self, struct search_limits limits, ui
     return valid;
 }
 
-/* Searches at most `states` states: with symmetry if that is allowed and holds, or else without. */
+/* Searches at most `states` states, with symmetry reduction if it is enabled and valid. */
 static void search_reduced(struct explorer *self, struct search_limits limits, uint64_t states) {
     const bool done = self->symmetry != NULL && search_states(self, limits, states, SYMMETRIC);
     if (!done && self->cache.err == ERR_NONE)
         (void)search_states(self, limits, states, PLAIN);
 }
 
-/* Marks the local states that occur on a path of so many steps, and no others, for a GUIDED
- * search. */
+/* Marks exactly the local states on `path`, for a GUIDED search. */
 static void mark_path(struct explorer *self, const struct transition *path, uint32_t steps) {
     for (uint32_t i = 1; i <= self->cache.local_count; i++)
         self->cache.local[i].is_on_path = false;
@@ -448,18 +435,18 @@ static void mark_path(struct explorer *self, const struct transition *path, uint
     }
 }
 
-/* Takes random walks on real links, of so many steps in all, first in low terms.  Each has its
- * own rate of faults (Groce and others, "Swarm testing", 2012).  If one violates something, more
- * walks and then a search look for a shorter path through its local states.  Returns whether a
- * violation was found; `pass_stats`, the statistics of the last exhaustive pass, are then the ones
- * reported. */
+/* Runs random walks on real links for `steps` steps in total, starting with low terms.  Each walk
+ * has its own fault rate (Groce and others, "Swarm testing", 2012).  After a violation, more walks
+ * and then a search look for a shorter path through the same local states.  Returns true if a
+ * violation was found, and then reports `pass_stats`, the statistics of the last exhaustive
+ * pass. */
 static bool search_random_walks(struct explorer *self, struct search_limits limits, uint64_t steps,
                                 struct search_stats pass_stats) {
     struct program_check *check = self->check;
     struct transition path[WALK_STEPS_MAX + 1] = { *self->path }, best[WALK_STEPS_MAX + 1];
     struct rng rng;
     struct scope scope = { .explorer = self, .rng = &rng };
-    /* The seed only has to be the same in every run, and differ between passes. */
+    /* The seed must be deterministic and differ between passes. */
     rng_init(&rng, steps);
     uint32_t length = WALK_STEPS_MAX + 1;
 
@@ -467,9 +454,8 @@ static bool search_random_walks(struct explorer *self, struct search_limits limi
         if (search_is_interrupted(&limits))
             break;
 
-        /* One move in `period` (3 to 18) is meant to be a fault, and one a wake: model_find_move()
-         * draws a move, and prefers a fault if `wanted` is 0 and a wake if it is 1. */
-        /* The nested draw makes a low pace, and so many faults, the most likely. */
+        /* One move in `period` (3 to 18) prefers a fault, and one prefers a wake. */
+        /* The nested draw favours short periods, and thus many faults. */
         const uint32_t period = 3 + rng_below(&rng, 2u << rng_below(&rng, 4));
         /* The bound on terms rises from 1 to the highest as the steps are used up. */
         if (!scope.is_guided)
@@ -495,7 +481,7 @@ static bool search_random_walks(struct explorer *self, struct search_limits limi
         return false;
 
     (void)search_states(self, limits, SHRINK_BUDGET, GUIDED);
-    /* The guided search is only a means of shortening, so its counts and limit are not reported. */
+    /* The guided search only shrinks, so its counts and limit are not reported. */
     check->stats = pass_stats;
     check->stats.limit = LIMIT_NONE;
     check->is_from_walk = true;
@@ -509,28 +495,28 @@ static bool search_random_walks(struct explorer *self, struct search_limits limi
     return true;
 }
 
-/* Searches with message sets, for at most scale * SET_STATES states.  If that ends with a
- * suspicion, it looks for a counterexample on real links, through only those local states that
- * led to it; there may be a shorter one elsewhere.  Returns true if the check is over.  If it is
- * not, *more says whether a larger scale might decide it. */
+/* Searches at most scale * SET_STATES states with message sets.  If that yields a possibly spurious
+ * counterexample, tries to confirm it on real links through the same local states; a shorter one
+ * may exist elsewhere.  Returns true if the check is decided.  Otherwise sets *more if a larger
+ * scale might decide it. */
 static bool search_sets(struct explorer *self, const struct search_limits *limits, uint64_t scale,
                         bool *more) {
     struct program_check *check = self->check;
     const struct transition start = *self->path;
-    /* This sets check->sets and rewrites the start state, which is restored afterwards. */
+    /* This rewrites the initial state, which is restored afterwards. */
     model_start_sets(self);
     search_reduced(self, *limits, scale * SET_STATES);
     *self->path = start;
     const struct program_check found = *check;
-    /* L1 is judged last, so if that is the suspicion after a whole search, safety holds. */
+    /* Recovery is checked last, so a recovery violation after a complete search implies safety. */
     const bool is_complete = found.stats.limit == LIMIT_NONE,
                safe = is_complete && found.violated == PROPERTY_RECOVERY;
     *more = found.stats.limit == LIMIT_STATES && scale * SET_STATES < limits->states_max;
     if (self->cache.err != ERR_NONE)
         return true;
 
-    /* Without a suspicion, a whole search proves all, unless it had too many states to try for
-     * L1. */
+    /* A complete search without a violation is a proof, unless recovery had too many suspect
+     * states. */
     const bool decided =
         is_complete && found.unchecked.reason[PROPERTY_RECOVERY] != UNCHECKED_TOO_MANY_SUCCESSORS;
     if (found.violated == PROPERTY_COUNT)
@@ -541,41 +527,39 @@ static bool search_sets(struct explorer *self, const struct search_limits *limit
     struct search_limits shallow_limits =
         *limits; /* the first pass has not looked for stuck states */
     shallow_limits.states_max = scale * check->config.first_pass;
-    /* If only L1 is in doubt, try the states near the start first.  With UINT64_MAX, the limit
-     * in `shallow_limits` counts as the user's, so that L1 is judged. */
+    /* If only recovery is in question, try the shallow states first.  UINT64_MAX makes
+     * shallow_limits count as the user's limit, so that recovery is checked. */
     if (safe)
         search_reduced(self, shallow_limits, UINT64_MAX);
     if (!safe || check->violated == PROPERTY_COUNT)
         (void)search_states(self, *limits, scale * SET_STATES, GUIDED);
-    /* These limits were our own, and are not to be reported as the user's. */
+    /* Do not report an internal limit as the user's. */
     if (check->stats.limit == LIMIT_STATES)
         check->stats.limit = LIMIT_NONE;
 
-    /* A violation of safety on real links ends the check.  A stuck state does so only if safety
-     * is known to hold, since a violation of safety is to be reported first. */
+    /* A confirmed safety violation ends the check.  A stuck state ends it only if safety is known
+     * to hold, since safety violations take precedence. */
     return check->violated == PROPERTY_RECOVERY ? safe : check->violated != PROPERTY_COUNT;
 }
 
-/* Runs the whole search.  Most programs are decided long before all their states are seen: by a
- * first pass, which finds the violations near the start, by random walks, or with message sets.
- * Each may need far more states than the others, so they take turns, with growing limits.  If
- * none decides, the exhaustive search follows. */
+/* Runs the untimed search.  Most programs are decided early by a shallow pass, by random walks or
+ * with message sets.  Any of these may need far more states than the others, so they alternate with
+ * growing limits.  If none decides, the exhaustive search follows. */
 static void search_in_passes(struct explorer *self, const struct search_limits *limits) {
     struct program_check *check = self->check;
-    struct search_limits single_threaded =
-        *limits; /* so that a pass always ends at the same state */
+    struct search_limits single_threaded = *limits; /* makes the end of a pass deterministic */
     single_threaded.jobs = 1;
-    /* first_pass is the number of states in the first pass; 0 asks for no passes. */
+    /* A first_pass of 0 disables the passes. */
     const uint64_t first = check->config.first_pass;
     bool more = first > 0;
 
     for (uint64_t scale = 1; more && scale * first < limits->states_max; scale *= PASS_GROWTH) {
         search_reduced(self, single_threaded, scale * first);
-        /* Only a pass that has stopped at its number of states leaves something to do. */
+        /* Continue only if the pass hit its state limit. */
         if (check->stats.limit != LIMIT_STATES || self->cache.err != ERR_NONE)
             return;
         if (check->violated != PROPERTY_COUNT)
-            break; /* its level may have one with fewer faults */
+            break; /* the same level may have a violation with fewer faults */
         const struct search_stats pass_stats = check->stats;
         /* The walks get about as much work as the pass, and more with more nodes; the factor is
          * not critical. */
@@ -583,9 +567,9 @@ static void search_in_passes(struct explorer *self, const struct search_limits *
         if (search_random_walks(self, single_threaded, steps, pass_stats))
             return;
 
-        (void)elects_soon(self, self->path->state); /* sets cannot show that a node really leads */
-        /* Without terms, sets only grow.  sets_failed says that an earlier run with them ended in
-         * an error. */
+        /* Message sets cannot prove that a leader is reachable. */
+        (void)elects_soon(self, self->path->state);
+        /* Without terms, message sets only grow. */
         more = self->cache.has_terms && !check->method.sets_failed;
         if (more && self->has_seen_leader && search_sets(self, limits, scale, &more))
             return;
@@ -599,8 +583,8 @@ static void search_in_passes(struct explorer *self, const struct search_limits *
     search_reduced(self, *limits, UINT64_MAX);
 }
 
-/* Runs the search with a clock: the random runs, or after those the exhaustive search.  Message
- * sets have no times, and so are not tried. */
+/* Runs the timed search: the random runs or, after them, the exhaustive search.  Message sets do
+ * not model time and are not used. */
 static void search_timed(struct explorer *self, const struct search_limits *limits) {
     struct program_check *check = self->check;
     if (check->method.random_runs_done) {
@@ -610,7 +594,7 @@ static void search_timed(struct explorer *self, const struct search_limits *limi
 
     check->violated = PROPERTY_COUNT;
     check->steps = 0;
-    /* A first_pass of 0 asks for nothing but the exhaustive search. */
+    /* A first_pass of 0 disables the random runs. */
     if (check->config.first_pass > 0)
         timed_runs_search(self, limits);
     check->has_seen_leader = self->has_seen_leader;
@@ -621,9 +605,9 @@ static void search_timed(struct explorer *self, const struct search_limits *limi
         !check->is_from_walk && check->stats.limit == LIMIT_NONE && self->cache.err == ERR_NONE;
 }
 
-/* Starts the nodes, and returns the highest term to be explored: `specified`, unless that is 0.
- * Terms need not be 1, 2, 3, so the default is the highest that a node takes when each is woken
- * twice.  It fails if that is more than a state can hold.  With a clock, time bounds the terms. */
+/* Starts the nodes and returns the highest term to explore: `specified` if nonzero.  Terms need not
+ * be consecutive, so the default is the highest term reached when each node is woken twice.  Fails
+ * if a state cannot hold that term.  In timed mode, time bounds the terms. */
 static uint8_t derive_terms(struct cache *cache, uint8_t nodes, uint8_t specified) {
     uint16_t local[EXPLORE_NODES_MAX];
     uint32_t highest = specified > 0 ? specified : ELECTION_TRIES;
@@ -632,7 +616,7 @@ static uint8_t derive_terms(struct cache *cache, uint8_t nodes, uint8_t specifie
         if (first == 0 || cache->step[first].is_invalid)
             return (uint8_t)highest; /* reported later */
         local[node] = cache->step[first].outcome[0].local;
-        /* A node that hands over no `memory` cannot be explored; explore() reports that. */
+        /* explore() reports nodes that have no `memory`. */
         if (cache->local[local[node]].memory == 0)
             return (uint8_t)highest;
     }
@@ -665,8 +649,8 @@ static uint8_t derive_terms(struct cache *cache, uint8_t nodes, uint8_t specifie
                                          highest, EXPLORE_TERMS_MAX));
 }
 
-/* Takes the faults that the programs waive out of the bounds.  Message sets still have them, but
- * what is found there must come again within the bounds. */
+/* Removes the faults that the programs waive from the bounds.  Message sets still include them, but
+ * a counterexample found there must be confirmed within the bounds. */
 static void remove_waived_faults(struct explore_config *config, unsigned waived) {
     static const unsigned fault[BOUND_COUNT] = { [BOUND_KILLS] = SURVIVES(RESTART),
                                                  [BOUND_LOSSES] = SURVIVES(LOSS),
@@ -680,8 +664,8 @@ static void remove_waived_faults(struct explore_config *config, unsigned waived)
     config->has_late_bound |= (waived & SURVIVES(DELAY)) != 0;
 }
 
-/* Has the model a waived fault that no bound takes out?  Without a clock, messages and timers are
- * late at will.  And a full link loses messages, as a lossy or a cut one does. */
+/* Returns true if the model has a waived fault that no bound removes.  In untimed mode, messages
+ * and timers can be arbitrarily late, and a full link drops messages like a lossy or cut link. */
 static bool has_waived_fault(const struct program_check *check) {
     const unsigned losing = SURVIVES(LOSS) | SURVIVES(PARTITION);
     return (!check->method.is_timed &&
@@ -689,18 +673,17 @@ static bool has_waived_fault(const struct program_check *check) {
            (check->waived & losing) == losing;
 }
 
-/* Makes the start state, makes sure that every node hands over its `memory`, and searches. */
+/* Builds the initial state, verifies that every node reports its `memory`, and searches. */
 static void explore(struct explorer *self, const struct search_limits *limits) {
     struct program_check *check = self->check;
     struct cache *cache = &self->cache;
-    /* An earlier try may have set these. */
+    /* An earlier attempt may have set these. */
     check->uses_sets = false;
     check->is_from_walk = false;
     const bool derives_end = check->method.is_timed && check->config.until_ms == 0;
     if (derives_end)
         check->config.until_ms = EXPLORE_UNTIL_MAX_MS;
-    /* model_start() returns false after an error, if the start violates a property, or if terms
-     * turn out to have names; then `violated` is PROPERTY_COUNT, and run() tries again. */
+    /* If terms turn out to be named, no property is violated and run() retries. */
     if (!model_start(self, self->path)) {
         check->violated = (enum property)self->path->action.violated;
         return;
@@ -715,7 +698,7 @@ static void explore(struct explorer *self, const struct search_limits *limits) {
         return;
     }
 
-    /* The start state depends on the end, so it is made again. */
+    /* The initial state depends on the time bound, so it is built again. */
     if (derives_end) {
         const uint16_t until_ms = timed_runs_derive_time_bound(self, limits);
         const bool renamed = cache->has_named_terms && self->entries_per_term == 1;
@@ -725,7 +708,6 @@ static void explore(struct explorer *self, const struct search_limits *limits) {
         return;
     }
 
-    /* The table of the nodes' permutations; if there is one, symmetry is tried. */
     if (check->config.uses_symmetry)
         model_symmetry_open(self);
     if (check->method.is_timed)
@@ -736,8 +718,8 @@ static void explore(struct explorer *self, const struct search_limits *limits) {
     self->symmetry = NULL;
 }
 
-/* Is check->gap what comes of the same questions every time?  If it is not, the programs have a
- * clock or random numbers of their own. */
+/* Returns true if repeating the queries always yields check->gap.  Otherwise the programs use their
+ * own clock or random numbers. */
 static bool is_gap_reproducible(struct explorer *self, const uint32_t *steps) {
     const struct program_check *check = self->check;
     struct memory_gap again;
@@ -750,9 +732,9 @@ static bool is_gap_reproducible(struct explorer *self, const uint32_t *steps) {
     return true;
 }
 
-/* Finds out why an answer was another when the `steps` of the counterexample and all others were
- * asked again with `vary_flags`: it depends on the time, on the seed, on what a process did before
- * its `init`, on something that is missing in `memory`, or on nothing that it was told. */
+/* Determines why cache_verify() with `vary_flags` found a different response: it depends on the
+ * time, on the seed, on inputs before the `init`, on state missing from `memory`, or it is
+ * nondeterministic. */
 static void diagnose_difference(struct explorer *self, const uint32_t *steps, unsigned vary_flags) {
     struct program_check *check = self->check;
     struct cache *cache = &self->cache;
@@ -771,8 +753,8 @@ static void diagnose_difference(struct explorer *self, const uint32_t *steps, un
     }
 }
 
-/* Checks that the nodes' `memory` has all that decides their answers, and sets check->forgets if
- * not.  A violation counts only if it has, so then no limit cuts this short. */
+/* Verifies that `memory` determines the nodes' responses, and sets check->has_memory_gap if not.  A
+ * violation is valid only after this verification, so no limit interrupts it in that case. */
 static void verify_memory(struct explorer *self, const struct search_limits *limits) {
     struct program_check *check = self->check;
     struct cache *cache = &self->cache;
@@ -785,8 +767,7 @@ static void verify_memory(struct explorer *self, const struct search_limits *lim
     if (check->violated == PROPERTY_COUNT)
         cache->is_cancelled = limits->interrupted;
 
-    /* The same questions show whether it mattered that time stood still, or that seeds were equal.
-     */
+    /* The same queries also show whether the constant time or the equal seeds mattered. */
     unsigned vary_flags = check->method.is_timed ? 0 : VARY_TIME;
     if (check->violated != PROPERTY_COUNT && !check->method.varies_seeds)
         vary_flags |= VARY_SEED;
@@ -798,8 +779,8 @@ static void verify_memory(struct explorer *self, const struct search_limits *lim
     free(steps);
 }
 
-/* After a whole search in which no node has led: returns why that need not be the programs' fault,
- * or UNCHECKED_NONE if it is. */
+/* Returns why a complete search without any leader is inconclusive, or UNCHECKED_NONE if the
+ * programs are at fault. */
 static enum unchecked_reason no_leader_exemption(struct explorer *self) {
     if (self->check->method.is_timed || elects_within(self, self->path->state, LATE_WAKES))
         return UNCHECKED_BOUNDS;
@@ -808,20 +789,20 @@ static enum unchecked_reason no_leader_exemption(struct explorer *self) {
     return cache_depends_on_seed(&self->cache) ? UNCHECKED_DEPENDS_ON_SEED : UNCHECKED_NONE;
 }
 
-/* Is the check to begin again with another method? */
 static bool needs_other_method(const struct cache *cache) {
     return memcmp(&cache->required_method, &cache->method, sizeof cache->method) != 0;
 }
 
-/* Fills in the rest of the result from the cache: which properties could not be judged and why,
- * the counts, and the header of the counterexample's trace.  It fails if there is a finding
- * although the nodes keep files, which the search cannot roll back. */
+/* Fills in the rest of the result: the unchecked properties, the counts, and the trace header of
+ * the counterexample.  Fails if there is a finding but the nodes write files, which the search
+ * cannot roll back. */
 static void summarize(struct explorer *self) {
     struct program_check *check = self->check;
     struct cache *cache = &self->cache;
     enum unchecked_reason *reasons = check->unchecked.reason;
     check->has_terms = cache->has_terms;
-    /* S1 and S3 need nodes that report terms, and S6 a node that names another as its leader. */
+    /* Election safety and vote and term need reported terms.  Known leader needs a node that
+     * follows another. */
     reasons[PROPERTY_VOTE_AND_TERM] = check->has_terms ? UNCHECKED_NONE : UNCHECKED_NO_TERMS;
     reasons[PROPERTY_ELECTION_SAFETY] = reasons[PROPERTY_VOTE_AND_TERM];
     reasons[PROPERTY_KNOWN_LEADER] = UNCHECKED_NO_LEADER_REPORTS;
@@ -835,8 +816,8 @@ static void summarize(struct explorer *self) {
     }
 
     const bool early =
-        check->stats.limit != LIMIT_NONE && !check->has_seen_leader; /* nothing to tell yet */
-    /* Random runs alone say nothing about L1 (recovery). */
+        check->stats.limit != LIMIT_NONE && !check->has_seen_leader; /* stopped before any leader */
+    /* Random runs alone do not check recovery. */
     const bool is_unsearched =
         check->stats.limit != LIMIT_NONE && check->stats.states == 0 && !check->method.is_timed;
     for (int i = 0; i < PROPERTY_COUNT; i++) {
@@ -865,12 +846,12 @@ static void summarize(struct explorer *self) {
                    "what has to survive a crash");
     }
 
-    /* What unrepeatable answers have led to means nothing. */
+    /* A violation is meaningless if responses are not reproducible. */
     if (check->inconclusive_reason != UNCHECKED_NONE)
         check->violated = PROPERTY_COUNT;
 
-    /* The judge of a trace waits a while before it asks whether a node has led, and how long two
-     * have led without leases.  The search does not ask that. */
+    /* Unlike the search, the trace checkers have time limits for recovery and for overlapping
+     * leaders without leases.  Set them to match the counterexample. */
     if (check->violated == PROPERTY_RECOVERY)
         check->header.programs.recover_us = STUCK_US;
     check->header.programs.is_recover_assumed = true;
@@ -878,8 +859,8 @@ static void summarize(struct explorer *self) {
                                         check->config.until_ms * US_PER_MS * check->method.is_timed;
 }
 
-/* Makes the explorer and runs the check once: derives the bound on terms, searches, and verifies
- * the nodes' `memory`.  The explorer stays in *check, also after an error. */
+/* Creates the explorer and runs the check with one method: derives the term bound, searches, and
+ * verifies the nodes' `memory`.  The explorer stays in *check, even after an error. */
 static enum err run(struct program_check *check, const char *command, struct launcher *launcher,
                     const struct search_limits *limits, struct err_info *info) {
     struct explorer *self = calloc(1, sizeof *self); /* large, but mostly untouched */
@@ -899,8 +880,8 @@ static enum err run(struct program_check *check, const char *command, struct lau
     cache->command = command;
     cache->launcher = launcher;
 
-    /* A program may take long to start.  Later, an answer that is cut short would be blamed.
-     * So Ctrl-C may end the wait for an answer, through launcher->is_cancelled, only here. */
+    /* Allow Ctrl-C to abort the wait for a response only during startup, which may be slow.  Later,
+     * a truncated response would be reported as a violation. */
     bool (*const is_cancelled)(void) = launcher->is_cancelled;
     launcher->is_cancelled = limits->interrupted;
     check->config.highest_term =
@@ -914,16 +895,15 @@ static enum err run(struct program_check *check, const char *command, struct lau
     for (bool again = check->stats.limit == LIMIT_NONE; again && cache->err == ERR_NONE;) {
         explore(self, limits);
 
-        /* A message that found its link full may be to blame.  A slower search can tell.
-         * It notes in each state whether a link has been full (tracks_full), and excuses those
-         * states. */
+        /* The violation may be an artifact of a link overflow.  Repeat with a slower search that
+         * records overflows in the state and exempts those states. */
         again =
             (check->violated == PROPERTY_KNOWN_LEADER || check->violated == PROPERTY_RECOVERY) &&
             (check->stats.overflows > 0 || check->is_from_walk) && !self->tracks_full;
         self->tracks_full |= again;
 
-        /* Terms may turn out to have names, and then states need entries for those.
-         * self->names is 1 while states are laid out without them. */
+        /* If terms turn out to be named, repeat with a state layout that has entries for the
+         * names. */
         again |= cache->has_named_terms && self->entries_per_term == 1 &&
                  check->violated == PROPERTY_COUNT;
     }
@@ -933,7 +913,7 @@ static enum err run(struct program_check *check, const char *command, struct lau
 
     const bool should_continue = cache->err == ERR_NONE && !needs_other_method(cache);
     const bool is_complete = check->stats.limit == LIMIT_NONE && check->violated == PROPERTY_COUNT;
-    /* With a clock, a leader that says that it holds no lease has not led. */
+    /* In timed mode, a leader that reports no valid lease does not count. */
     if (check->method.is_timed && cache->reports_leases && !cache->has_leases)
         check->has_seen_leader = false;
     if (should_continue && is_complete && !check->has_seen_leader && !check->has_memory_gap &&
@@ -948,22 +928,21 @@ static enum err run(struct program_check *check, const char *command, struct lau
 enum err program_check_run(struct program_check *self, const char *command,
                            struct launcher *launcher, const struct search_limits *limits,
                            struct err_info *info) {
-    /* Begin again for as long as the programs turn out to need another method.  None is tried
-     * twice, so that comes to an end. */
+    /* Restart while the programs require another method.  No method is tried twice, so this
+     * terminates. */
     const struct program_check original = *self;
     for (;;) {
         const enum err err = run(self, command, launcher, limits, info);
         if (self->explorer == NULL || err == ERR_BUSY)
             return err;
 
-        /* With message sets the nodes may have been given more than they ever get within the
-         * bounds. */
+        /* The error may come from inputs that only message sets produce. */
         struct cache *cache = &self->explorer->cache;
         cache->required_method.sets_failed |= err != ERR_NONE && self->explorer->tried_sets;
         if (!needs_other_method(cache))
             return err;
 
-        /* Random runs count for nothing if their restarts were not real ones. */
+        /* Discard the random runs if their restarts reused processes. */
         struct program_method method = cache->required_method;
         if (method.needs_fresh_process && !self->method.needs_fresh_process)
             method.random_runs_done = false;
@@ -990,11 +969,11 @@ void program_check_close(struct program_check *self) {
     self->explorer = NULL;
 }
 
-/* ---- replaying the path in a host, which makes the events of any other run ---- */
+/* ---- replaying the path in a host, which emits the same events as in any other run ---- */
 
-/* Lets the host carry out the cached answer of an action, so that it emits the events.  Messages
- * that the model lost are lost here, too, and a crash or a wrong answer ends as it would in a run.
- * `before` is the state before the action, or NULL at the start. */
+/* Feeds the cached response of an action to the host, which emits the events.  Dropped messages,
+ * crashes and invalid responses are handled as in a real run.  `before` is the state before the
+ * action, or NULL for the initial state. */
 static void replay_response(struct explorer *self, struct host *host, const uint16_t *before,
                             struct action action) {
     const struct step *step = &self->cache.step[action.step];
@@ -1002,12 +981,11 @@ static void replay_response(struct explorer *self, struct host *host, const uint
     const struct lost_sends lost = model_lost_sends(self, before, action);
     struct sim *sim = &host->sim;
     const char *line;
-    int bit = 0; /* of the next message or store */
-    /* A lease counts from here; the host has written no line for an `init`. */
+    int bit = 0; /* index of the next message or store */
+    /* Leases start at this time, which the host has not set for an `init`. */
     host->node[action.node].request_local_us = network_local_us(&sim->network, action.node);
     for (size_t at = 0, length; response_next_line(&step->response, &at, &line, &length);) {
-        /* After a crash midway, the lines behind the last output that happened were never
-         * written. */
+        /* After a crash partway, the remaining lines were never written. */
         if (action.outcome > 0 && done >> bit == 0)
             break;
 
@@ -1030,16 +1008,16 @@ static void replay_response(struct explorer *self, struct host *host, const uint
     if (step->end == RESPONSE_COMPLETE)
         return;
 
-    /* the host needs the process, for what it wrote to stderr */
+    /* The host needs the process for its stderr. */
     struct host_node *node = &host->node[action.node];
-    /* `original` is the type of the line that awaits an answer, for the error's text.  The host has
-     * sent no `init` itself, so it is empty after one. */
+    /* The error message names the type of the pending input.  The host did not send the `init`
+     * itself, so the field is empty. */
     if (node->request_type[0] == '\0')
         text_copy(node->request_type, sizeof node->request_type, "init");
     node->process = self->cache.process[action.node];
     memset(&self->cache.process[action.node], 0, sizeof node->process);
-    /* The program has exited, or its answer did not end properly.  The time is only for the
-     * error's text: a program that has written nothing yet was given longer. */
+    /* The timeout appears only in the error message.  It is longer for a program that has written
+     * nothing yet. */
     if (step->end == RESPONSE_EXITED)
         host_handle_exit(host, action.node, step->exit_description);
     else
@@ -1047,8 +1025,8 @@ static void replay_response(struct explorer *self, struct host *host, const uint
                              node->lines == 0 ? RESPONSE_INIT_TIMEOUT_NS : RESPONSE_TIMEOUT_NS);
 }
 
-/* Does in the host what an action does, except for the node's answer: a crash, a wake, a restart, a
- * request to resign, a `injection`, or the delivery or loss of the oldest message on a link. */
+/* Applies an action in the host, except for the node's response: a crash, wake, restart, request to
+ * resign, injected message, or the delivery or loss of the oldest message on a link. */
 static void replay_action(const struct explorer *self, struct host *host, struct action action) {
     struct sim *sim = &host->sim;
     struct command command = command_for(COMMAND_KILL, set_of(action.node));
@@ -1073,8 +1051,7 @@ static void replay_action(const struct explorer *self, struct host *host, struct
     }
 
     if (action.kind == ACTION_REVIVE) {
-        host->node[action.node].is_init_sent =
-            true; /* start no program: its answer is in the cache */
+        host->node[action.node].is_init_sent = true; /* start no process: the response is cached */
         network_start(&sim->network, action.node);
     }
 
@@ -1105,25 +1082,25 @@ bool program_check_replay(struct program_check *check, struct event_sink *sink) 
     host_init(host, &check->header, self->cache.command, self->cache.launcher);
     ring->sink = sink;
 
-    /* messages stay in flight until the path says what becomes of them */
+    /* Messages stay in flight until the path delivers or drops them. */
     struct command slow = command_for(COMMAND_DELAY, SET_EMPTY);
     slow.delay_us = TIME_NEVER / 2;
     (void)network_set_links(ring, &slow);
 
     for (uint8_t node = 0; node < self->nodes; node++) {
-        /* `begun` tells the host that the node has had its `init`, so it starts no process. */
+        /* Mark the node as initialized, so that the host starts no process. */
         host->node[node].is_init_sent = true;
         network_start(ring, node);
     }
 
-    /* the first steps are the nodes' `init`, up to one that went wrong */
+    /* The first steps are the nodes' `init`, up to the first invalid response. */
     for (uint8_t node = 0; node < self->nodes && node < self->cache.step_count; node++) {
         const struct action init = { .kind = ACTION_REVIVE, .node = node, .step = node + 1u };
         replay_response(self, host, NULL, init);
     }
 
     for (uint32_t i = 0; i <= check->steps; i++) {
-        /* path[0] is the start, which was replayed above.  A move with step 0 has no answer. */
+        /* path[0] is the initial state, replayed above.  A move with step 0 has no response. */
         const struct action action = self->path[i].action;
         check->replay_step = i;
         ring->now_us = check->method.is_timed ? timed_now_ms(self, self->path[i].state) * US_PER_MS
@@ -1139,7 +1116,7 @@ bool program_check_replay(struct program_check *check, struct event_sink *sink) 
                          text_temp("the next %u steps can repeat for ever", self->loop_length));
     }
 
-    /* nothing is violated at any one moment, so let time pass until L1 is */
+    /* Advance time until the recovery deadline has passed. */
     const char *end =
         "nothing can happen any more: nothing is under way, and nobody waits for a wake";
     if (self->loop_length > 0)

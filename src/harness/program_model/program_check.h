@@ -1,7 +1,9 @@
-/* Explores every order of the messages, wakes and crashes of programs, within bounds.
+/* Model checker for node programs: explores every interleaving of messages, wakes and crashes
+ * within bounds.
  *
- * The programs must hand over their `memory`.  harness/program_model/cache.h and
- * harness/program_model/model.h say how it works. */
+ * The programs must report their `memory`.  See harness/program_model/cache.h and
+ * harness/program_model/model.h.
+ */
 #pragma once
 
 #include <stdbool.h>
@@ -17,23 +19,23 @@
 #include "core/trace/property.h"
 #include "runtime/program/launcher.h"
 
-/* Something that changes a node's answer, but is not in its `memory`. */
+/* Hidden state that affects a node's response but is missing from its `memory`. */
 struct memory_gap {
     uint8_t node;
     char memory[300], input[EVENT_WORD_BYTES + 40];
-    char difference[400]; /* between its answers with that memory, and after getting there itself */
-    char missing[EVENT_WORD_BYTES + 40]; /* the input from which it learned it; "": unknown */
+    /* Between the response given that memory and the response after reaching the state itself. */
+    char difference[400];
+    char missing[EVENT_WORD_BYTES + 40]; /* the input that set the hidden state; "": unknown */
 };
 
-/* How the programs are explored.  A check begins with all of these off, and begins again with one
- * more whenever the programs turn out to need it. */
+/* The search method.  A check starts with all flags off, and restarts with another flag set
+ * whenever the programs turn out to need it. */
 struct program_method {
-    bool is_timed;            /* with a clock: they look at `now_ms`, or report leases */
-    bool random_runs_done;    /* timed: random runs have found nothing, so the exhaustive search
-                                 follows */
-    bool needs_fresh_process; /* a used process does not answer `init` as a new one does */
-    bool varies_seeds;        /* seeds differ: a violation may have come of their all being 0 */
-    bool sets_failed;         /* with message sets the programs went wrong, so it does without */
+    bool is_timed;            /* the programs read `now_ms` or report leases */
+    bool random_runs_done;    /* timed mode: they found nothing, so search exhaustively */
+    bool needs_fresh_process; /* a used process responds to `init` differently from a new one */
+    bool varies_seeds;        /* a violation may have been caused by all seeds being 0 */
+    bool sets_failed;         /* the search with message sets failed, so skip it */
 };
 
 struct program_check {
@@ -43,40 +45,39 @@ struct program_check {
 
     struct program_method method;
     unsigned waived; /* as survival.waived */
-    uint32_t runs;   /* timed: the random runs that were made */
+    uint32_t runs;   /* random runs made in timed mode */
     struct search_stats stats;
-    uint32_t response_count; /* that the programs were asked for */
-    bool used_symmetry;      /* the nodes are interchangeable, and the search used that */
-    bool uses_sets;          /* it used message sets, which cover more than was asked */
+    uint32_t response_count;
+    bool used_symmetry;
+    bool uses_sets;          /* message sets cover more than the requested bounds */
     bool is_from_walk;       /* a random walk found the violation */
-    bool has_seen_leader;    /* some node leads in some state */
-    bool has_terms;          /* some node reports one */
+    bool has_seen_leader;    /* some reachable state has a leader */
+    bool has_terms;          /* some node reports a term */
     enum property violated;  /* PROPERTY_COUNT: none */
-    uint32_t steps;          /* of its counterexample */
-    uint32_t wait_steps;     /* of those steps, in which only time passes */
-    bool has_duplicate;      /* one of those steps duplicates a message */
-    uint32_t replay_step;    /* the step whose events program_check_replay() is making */
+    uint32_t steps;          /* length of the counterexample */
+    uint32_t wait_steps;     /* steps that only advance time */
+    bool has_duplicate;      /* some step duplicates a message */
+    uint32_t replay_step;    /* the step that program_check_replay() is emitting */
     bool is_dropping_repeat; /* the replay is dropping a message that equals the last on its link */
-    enum unchecked_reason
-        inconclusive_reason; /* why there is no verdict at all, or UNCHECKED_NONE */
-    bool has_memory_gap;     /* `memory` has a gap, so `violated` means nothing */
+    enum unchecked_reason inconclusive_reason; /* why there is no verdict, or UNCHECKED_NONE */
+    bool has_memory_gap;                       /* if set, `violated` is meaningless */
     struct memory_gap gap;
     struct unchecked unchecked;
     struct explorer *explorer; /* owned */
 };
 
-/* Borrows command and launcher until program_check_close(), which is due even after an error.
- * Errors: ERR_USAGE (these programs cannot be explored), ERR_START_FAILED, ERR_BUDGET,
- * ERR_NO_MEMORY, and those of process_start(). */
+/* Runs the check.  Borrows `command` and `launcher` until program_check_close(), which must be
+ * called even after an error.  Errors: ERR_USAGE (the programs cannot be explored),
+ * ERR_START_FAILED, ERR_BUDGET, ERR_NO_MEMORY, and those of process_start(). */
 enum err program_check_run(struct program_check *self, const char *command,
                            struct launcher *launcher, const struct search_limits *limits,
                            struct err_info *info);
 
-/* Ends the programs and frees the explorer.  The result stays valid, but can no longer be
+/* Terminates the programs and frees the explorer.  The result stays valid, but can no longer be
  * replayed. */
 void program_check_close(struct program_check *self);
 
 #define PROGRAM_CHECK_STEP_US (100 * US_PER_MS)
-/* The events of the counterexample.  Without a clock, step n is at n * PROGRAM_CHECK_STEP_US.
- * False: no memory. */
+/* Emits the events of the counterexample.  In untimed mode, step n is at n * PROGRAM_CHECK_STEP_US.
+ * Returns false if out of memory. */
 bool program_check_replay(struct program_check *self, struct event_sink *sink);

@@ -1,11 +1,11 @@
-/* Single runs of programs with a clock (timed_state.c).
+/* Simulates single runs of programs in timed mode (timed_state.c).
  *
- * A run delivers what it can, wakes the nodes that are due, and only then lets time pass.  A random
- * run does those in any order, and has a few "incidents" at random times: a fault, or a change of
- * which links hold their messages back.  Half of them are aimed at the leader, since a lease goes
- * wrong only if its holder does not hear of its successor.
+ * A run delivers messages and fires due timers, and only then advances time.  A random run does so
+ * in random order, with a few disruptions at random times: a fault, or a change in which links
+ * delay their messages.  Half of the disruptions target the leader, since a lease is unsafe only if
+ * its holder does not learn of its successor.
  *
- * Each move is one of the model, so the model's bounds on faults hold, and the model judges it.
+ * Every move is a move of the model, so the model's fault bounds and invariants apply.
  */
 #include "harness/program_model/timed_runs.h"
 
@@ -25,22 +25,22 @@
 #include "runtime/program/node_protocol.h"
 
 enum {
-    MOVES_MAX = 4096,        /* of one run */
-    INSTANT_MOVES_MAX = 100, /* then time passes, or nodes that never stop sending would stop it */
+    MOVES_MAX = 4096,        /* per run */
+    INSTANT_MOVES_MAX = 100, /* then time advances even if nodes keep sending */
     DISRUPTIONS_MAX = 12,
     RUNS_MAX = 20000,
-    /* Asking the programs takes nearly all the time.  Runs end after so many answers, and shrinking
-     * after twice as many, before the cache runs out of numbers. */
+    /* Querying the programs dominates the run time.  Runs stop after RESPONSES_MAX responses and
+     * shrinking after twice as many, before the cache runs out of ids. */
     RESPONSES_MAX = 20000,
-    STATES_FOR_RUN = 100, /* with --set states, a run counts as so many */
+    STATES_FOR_RUN = 100, /* cost of one run against --set states */
 };
 
 struct timed_run {
     struct scope scope;
     struct transition at;
     struct action move[MOVES_MAX];
-    uint32_t moves, instant_moves; /* so far; the latter since time has last passed */
-    struct rng *rng;               /* NULL: the first of the possible moves is made */
+    uint32_t moves, instant_moves;                   /* in total; since time last advanced */
+    struct rng *rng;                                 /* NULL: always take the first enabled move */
     bool held[EXPLORE_NODES_MAX][EXPLORE_NODES_MAX]; /* [from][to]: the link delivers nothing */
 };
 
@@ -70,7 +70,7 @@ static const struct local *local_state(const struct timed_run *self, int node) {
     return &self->scope.explorer->cache.local[self->at.state[node]];
 }
 
-/* Makes a move, and returns true; or false if it is not possible, or the run is over. */
+/* Applies `action`.  Returns false if it is not enabled or the run is over. */
 static bool try_move(struct timed_run *self, struct action action) {
     if (self->moves == MOVES_MAX || has_violation(self))
         return false;
@@ -82,7 +82,7 @@ static bool try_move(struct timed_run *self, struct action action) {
     return true;
 }
 
-/* Lists what can happen now without a fault, arrivals first.  Returns how many moves that is. */
+/* Lists the enabled fault-free moves, deliveries first, and returns their number. */
 static uint32_t list_moves(const struct timed_run *self, struct action *out) {
     const struct explorer *explorer = self->scope.explorer;
     const bool delivers = self->instant_moves < INSTANT_MOVES_MAX;
@@ -124,9 +124,9 @@ static uint8_t find_leader(const struct timed_run *self) {
     return NODE_NONE;
 }
 
-/* ---- the end of the search ---- */
+/* ---- time bound ---- */
 
-/* Does the node lead?  In a program that has leases, it takes one. */
+/* If the program reports leases, only a lease holder counts as leader. */
 static bool is_active_leader(const struct timed_run *self, uint8_t node) {
     const struct explorer *explorer = self->scope.explorer;
     if (explorer->cache.reports_leases)
@@ -134,8 +134,8 @@ static bool is_active_leader(const struct timed_run *self, uint8_t node) {
     return reported_is_leader(&local_state(self, node)->reported);
 }
 
-/* Goes on until a node other than `old` leads, and nothing more happens at that instant.  Returns
- * that node, or NODE_NONE if none does. */
+/* Runs until a node other than `old` leads and no more moves are enabled at that time.  Returns
+ * that node, or NODE_NONE. */
 static uint8_t advance_until_leader(struct timed_run *self, uint8_t old,
                                     const struct search_limits *limits) {
     for (;;) {
@@ -150,7 +150,7 @@ static uint8_t advance_until_leader(struct timed_run *self, uint8_t old,
     }
 }
 
-/* Makes all links from a node, to it, or both, hold their messages back or deliver them again. */
+/* Blocks or unblocks the outgoing links of a node, its incoming links, or both. */
 static void hold_links(struct timed_run *self, uint8_t node, bool from, bool to, bool held) {
     for (int other = 0; other < self->scope.explorer->nodes; other++) {
         if (from)
@@ -160,7 +160,7 @@ static void hold_links(struct timed_run *self, uint8_t node, bool from, bool to,
     }
 }
 
-/* Returns the longest lease and the longest timer that the programs have asked for so far. */
+/* Returns the longest lease or timer that the programs have requested so far. */
 static int32_t longest_duration_ms(const struct cache *cache) {
     int32_t longest_ms = 1;
     for (const struct step *step = cache->step + 1; step <= cache->step + cache->step_count;
@@ -175,9 +175,9 @@ static int32_t longest_duration_ms(const struct cache *cache) {
 }
 
 uint16_t timed_runs_derive_time_bound(struct explorer *self, const struct search_limits *limits) {
-    /* A run without faults shows when the first leader comes, and then, with that one cut off, how
-     * long a failover takes.  The search goes on after the first for twice the longest of these
-     * times, or of a timer or a lease. */
+    /* Measure the first election in a fault-free run, then isolate the leader and measure the
+     * failover.  The search continues after the first election for twice the longest of these
+     * times, any timer and any lease. */
     struct timed_run *timed_run = cache_check_allocation(&self->cache, malloc(sizeof *timed_run));
     if (timed_run == NULL)
         return EXPLORE_UNTIL_MAX_MS;
@@ -193,7 +193,7 @@ uint16_t timed_runs_derive_time_bound(struct explorer *self, const struct search
             span_ms = current_time_ms(timed_run) - first_ms;
     }
 
-    /* What has gone wrong in this run has to be within the search. */
+    /* A violation in this run must fall within the bound. */
     const int32_t violation_ms = has_violation(timed_run) ? current_time_ms(timed_run) : 0;
     const int32_t others_ms[] = { first_ms, violation_ms, longest_duration_ms(&self->cache) };
     for (size_t i = 0; i < COUNT_OF(others_ms); i++)
@@ -225,13 +225,12 @@ static uint8_t any_node(struct timed_run *self) {
     return (uint8_t)rng_below(self->rng, (uint32_t)self->scope.explorer->nodes);
 }
 
-/* Returns the node that an incident hits. */
 static uint8_t draw_target(struct timed_run *self) {
     const uint8_t leader = find_leader(self);
     return leader != NODE_NONE && one_in(self, 2) ? leader : any_node(self);
 }
 
-/* Draws a kind of incident that the bounds allow at all; half are changes of the links. */
+/* Draws a kind of disruption that the bounds allow.  At least half are link changes. */
 static enum disruption draw_disruption(struct timed_run *self) {
     const struct explore_config *config = &self->scope.explorer->check->config;
     const bool allowed[DISRUPTION_COUNT] = {
@@ -253,8 +252,7 @@ static enum disruption draw_disruption(struct timed_run *self) {
     return kind;
 }
 
-/* Makes links of a node hold back or deliver again: all of them, or those with one other node; one
- * way, or both. */
+/* Blocks or unblocks a node's links to one peer or to all, in one direction or both. */
 static void change_links(struct timed_run *self) {
     const uint8_t node = draw_target(self), other = any_node(self);
     const uint32_t ways = rng_below(self->rng, 4);
@@ -277,8 +275,8 @@ static void revive_all(struct timed_run *self) {
     }
 }
 
-/* Lets a node crash, sometimes in the middle of its next answer.  Mostly it starts again at once,
- * since that is when what it has forgotten still matters. */
+/* Crashes a node, sometimes partway through its next response.  It usually restarts immediately,
+ * while its lost state still matters. */
 static void crash(struct timed_run *self) {
     enum { OUTCOMES_TRIED = 4 };
     struct action midway = choose_move(self);
@@ -289,7 +287,6 @@ static void crash(struct timed_run *self) {
         revive_all(self);
 }
 
-/* Lets a random incident happen, if it can. */
 static void inject_disruption(struct timed_run *self) {
     const uint8_t messages = self->scope.explorer->check->config.message_count;
     const enum disruption kind = draw_disruption(self);
@@ -314,8 +311,8 @@ static void inject_disruption(struct timed_run *self) {
     }
 }
 
-/* Makes a random run until it violates something or cannot go on.  It has about `disruptions` of
- * them in `length` moves. */
+/* Runs randomly until a violation or until no move is enabled, with about `disruptions` disruptions
+ * per `length` moves. */
 static void simulate_randomly(struct timed_run *self, uint32_t disruptions, uint32_t length) {
     for (;;) {
         while (rng_below(self->rng, length + disruptions) < disruptions)
@@ -323,7 +320,8 @@ static void simulate_randomly(struct timed_run *self, uint32_t disruptions, uint
         if (try_move(self, choose_move(self)))
             continue;
 
-        /* The end has come, or no more messages may be late.  What is held back still arrives. */
+        /* The time bound or the bound on late messages is reached.  Deliver the delayed
+         * messages. */
         memset(self->held, 0, sizeof self->held);
         if (!try_move(self, choose_move(self)))
             return;
@@ -332,8 +330,8 @@ static void simulate_randomly(struct timed_run *self, uint32_t disruptions, uint
 
 /* ---- shrinking ---- */
 
-/* Makes the moves of `found` again in *self, without `count` of them from `first` on, and without
- * those that are then impossible.  Returns whether the same property is violated. */
+/* Replays `found` in *self, skipping `count` moves from `first` and any that are then disabled.
+ * Returns true if the same property is violated. */
 static bool violates_without(struct timed_run *self, const struct timed_run *found, uint32_t first,
                              uint32_t count) {
     timed_run_begin(self, found->scope.explorer, NULL);
@@ -345,8 +343,8 @@ static bool violates_without(struct timed_run *self, const struct timed_run *fou
     return self->at.action.violated == found->at.action.violated;
 }
 
-/* Leaves out ever smaller pieces of a violating run, for as long as it stays one.  `trial` is space
- * to work in. */
+/* Removes progressively smaller chunks of a run while it still violates the property.  `trial` is
+ * scratch space. */
 static void shrink(struct timed_run *self, struct timed_run *trial,
                    const struct search_limits *limits) {
     const struct cache *cache = &self->scope.explorer->cache;
@@ -365,7 +363,6 @@ static void shrink(struct timed_run *self, struct timed_run *trial,
     }
 }
 
-/* Makes a violating run the explorer's path. */
 static void save_as_path(const struct timed_run *self) {
     struct explorer *explorer = self->scope.explorer;
     struct transition *path = realloc(explorer->path, (self->moves + 1) * sizeof *path);
@@ -396,7 +393,7 @@ void timed_runs_search(struct explorer *self, const struct search_limits *limits
             search_is_interrupted(limits))
             break;
 
-        /* The first run has no incidents, and shows how long runs are. */
+        /* The first run has no disruptions, and measures the length of a run. */
         timed_run_begin(timed_run, self, &rng);
         simulate_randomly(timed_run, *runs == 0 ? 0 : 1 + rng_below(&rng, DISRUPTIONS_MAX), length);
         if (++*runs == 1)

@@ -1,5 +1,5 @@
-/* Single runs of programs with a clock: one to measure their times, and random ones to find
- * violations that are too far from the start for the exhaustive search.  They begin in
+/* Simulation of single runs of programs in timed mode: one run measures their timing, and random
+ * runs find violations that are too deep for the exhaustive search.  All runs start in
  * explorer->path[0]. */
 #pragma once
 
@@ -8,9 +8,10 @@
 #include "harness/program_model/model.h"
 #include "harness/model_checker/search.h"
 
-/* Returns until when the search is to go: far enough for an election, a lease and a failover. */
+/* Returns the time bound of the search in ms: long enough for an election, a lease and a
+ * failover. */
 uint16_t timed_runs_derive_time_bound(struct explorer *self, const struct search_limits *limits);
 
-/* Makes random runs, the same every time, and counts them in check->runs.  If one violates a
- * property, it is shrunk and left in self->path, check->steps and check->broken. */
+/* Simulates random runs with a fixed seed and counts them in check->runs.  The first violation is
+ * shrunk and stored in self->path and self->check. */
 void timed_runs_search(struct explorer *self, const struct search_limits *limits);

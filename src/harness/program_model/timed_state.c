@@ -1,17 +1,18 @@
-/* The clock in the states of programs that look at `now_ms` or report leases.
+/* Timed mode: the clock in the states of programs that read `now_ms` or report leases.
  *
- * All nodes read the same clock, which starts at 0.  Answers take no time.  A timer runs out
- * exactly when it is due, and whatever can happen at one instant happens in every order.  Time
- * passes in a move of its own, up to the next timer.  So each path is a run that can really happen,
- * also to a program whose safety rests on the lengths of its timers.
+ * All nodes share one clock, which starts at 0.  Responses take no time.  A timer fires exactly
+ * when it is due, and simultaneous events happen in every order.  A separate move advances time to
+ * the next timer.  Every path is thus a feasible run, even for a program whose safety depends on
+ * its timer durations.
  *
- * A message that is still on its link when time passes is late, and its link is "slow" until time
- * passes with that link empty.  A slow link may keep its messages for any time.  Each link that
- * becomes slow spends one of the bound `late`.
+ * A message that is still on its link when time advances is late, and the link is "slow" until time
+ * advances with the link empty.  A slow link may delay its messages indefinitely.  Each link that
+ * becomes slow counts against the bound `late`.
  *
- * For each node a state has when its timer is due (`wakes`; 0: it has none), when its lease ends
- * (`leases`; 0: it has none, or one without an end, as in the judge of a trace), and the set of
- * the nodes to which its links are `slow`.  All times after the end of the search are BEYOND_MS. */
+ * Per node, a state holds the expiry of its timer (0: none), the expiry of its lease (0: none or
+ * unlimited, as in the trace checker), and the set of its slow outgoing links.  All times after the
+ * time bound are BEYOND_MS.
+ */
 #include "harness/program_model/timed_state.h"
 
 #include "harness/program_model/cache.h"
@@ -21,7 +22,7 @@
 
 enum { BEYOND_MS = UINT16_MAX };
 
-/* Returns the time that is so long after that of a state. */
+/* Returns the time `ms` after that of `state`. */
 static uint16_t time_after(const struct explorer *self, const uint16_t *state, int32_t ms) {
     const int32_t at_ms = state[self->now_offset] + ms;
     return at_ms > self->check->config.until_ms ? BEYOND_MS : (uint16_t)at_ms;
@@ -55,7 +56,7 @@ bool timed_apply_step(const struct explorer *self, uint16_t *state, uint8_t node
     return false;
 }
 
-/* Makes just those links slow that have messages.  Returns how many of them were not before. */
+/* Marks exactly the nonempty links as slow.  Returns the number of newly slow links. */
 static int mark_slow_links(const struct explorer *self, uint16_t *state) {
     int more = 0;
     for (int from = 0; from < self->nodes; from++) {

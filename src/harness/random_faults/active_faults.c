@@ -1,5 +1,5 @@
-/* Of two faults on one link the older one decides whether its messages wait or are lost, as it is
- * with `cut` and `hold` themselves. */
+/* Tracks overlapping faults.  Of two faults on one link, the older decides whether messages are
+ * held or lost, as with `cut` and `hold` themselves. */
 #include "harness/random_faults/active_faults.h"
 
 #include <string.h>
@@ -15,15 +15,14 @@
 #include "core/trace/command.h"
 #include "core/trace/cuts.h"
 
-/* Appends a command. */
 static void command_batch_add(struct command_batch *self, const struct command *command) {
     if (self->count < (int)COUNT_OF(self->command))
         self->command[self->count] = *command;
     self->count++;
 }
 
-/* Appends the commands of statements, one on each line.  It leaves out one that does not parse,
- * as when a word for nodes stands for nobody in a small cluster. */
+/* Appends the commands of `statements`, one per line.  Skips a statement that does not parse, as
+ * when a selector matches no node in a small cluster. */
 static void command_batch_add_statements(struct command_batch *self, const char *statements,
                                          const struct selector_context *context) {
     for (const char *at = statements, *end = at + strlen(at); at < end;) {
@@ -42,9 +41,8 @@ static void command_batch_add_statements(struct command_batch *self, const char 
     }
 }
 
-/* ---- beginning ---- */
+/* ---- injecting ---- */
 
-/* Notes what a command of this fault does. */
 static void record_command(struct active_faults *self, struct active_fault *fault,
                            const struct command *command) {
     (void)cuts_apply(&self->cuts, command);
@@ -89,7 +87,7 @@ struct active_fault *active_faults_add(struct active_faults *self,
 
 /* ---- repairing ---- */
 
-/* Returns the command that has brought a link into its state, or HEAL if it works. */
+/* Returns the command that put a link into its state, or COMMAND_HEAL if it works. */
 static enum command_kind link_state(const struct cuts *cuts, uint8_t from, uint8_t to) {
     if (cuts_reach(cuts, from, to))
         return COMMAND_HEAL;
@@ -106,8 +104,8 @@ static enum command_kind required_state(const struct active_faults *self, uint8_
     return COMMAND_HEAL;
 }
 
-/* Returns the next command that a link needs, or COMMAND_COUNT.  One that is to fail in the other
- * way is healed first. */
+/* Returns the next command that a link needs, or COMMAND_COUNT.  A link that switches between cut
+ * and held is healed first. */
 static enum command_kind next_change(const struct active_faults *self, uint8_t from, uint8_t to) {
     const enum command_kind current = link_state(&self->cuts, from, to);
     const enum command_kind required = required_state(self, from, to);
@@ -158,7 +156,7 @@ static void repair_nodes(struct active_faults *self, struct command_batch *out) 
         paused = set_union(paused, self->fault[i].paused);
     }
 
-    /* `revive` also calls off a death that is still to come. */
+    /* `revive` also cancels a pending crash. */
     const struct node_set revived =
         set_minus(set_union(self->killed, set_minus(self->crash_pending, crash_pending)), killed);
     add_unless_empty(out, COMMAND_RESUME, set_minus(self->paused, paused));
@@ -169,7 +167,8 @@ static void repair_nodes(struct active_faults *self, struct command_batch *out) 
     self->crash_pending = set_minus(self->crash_pending, revived);
 }
 
-/* Adds the repairs that are about neither links nor lives, unless another fault has the same. */
+/* Appends the repairs other than heal, resume and revive, unless an active fault has the same
+ * repair. */
 static void repair_other(const struct active_faults *self, const struct fault_template *definition,
                          const struct selector_context *context, struct command_batch *out) {
     for (int i = 0; i < self->count; i++) {

@@ -1,7 +1,9 @@
-/* The faults that are in force in a simulated run, and the commands that begin and end them.
+/* Tracks the active faults of a simulated run, and generates the commands that inject and repair
+ * them.
  *
- * The repairs of a form, such as `heal` or `resume all`, would end other faults, too.  So they are
- * narrowed to the links and nodes that no other fault needs. */
+ * The repair of a fault template, such as `heal` or `resume all`, would also end other faults.  It
+ * is therefore narrowed to the links and nodes that no other fault affects.
+ */
 #pragma once
 
 #include <stdbool.h>
@@ -13,7 +15,7 @@
 #include "core/trace/command.h"
 #include "core/trace/cuts.h"
 
-/* The commands of one instant.  `count` goes on rising when there is no space for more. */
+/* The commands of one instant.  On overflow, `count` exceeds the capacity. */
 struct command_batch {
     int count;
     struct command command[STATEMENT_COMMANDS_MAX];
@@ -21,31 +23,32 @@ struct command_batch {
 
 struct active_fault {
     struct scheduled_fault fault;
-    int64_t end_us;                                /* TIME_NEVER: not known yet, or it lasts */
-    struct node_set disabled;                      /* the nodes that it keeps from taking part */
-    struct node_set killed, crash_pending, paused; /* dying: in the middle of an answer to come */
+    int64_t end_us;           /* TIME_NEVER: not known yet, or permanent */
+    struct node_set disabled; /* nodes that it keeps from participating */
+    /* crash_pending: will crash during its next response. */
+    struct node_set killed, crash_pending, paused;
     struct cuts cuts;
 };
 
-/* It begins all zero, but for cuts_init() of `cuts`. */
+/* Initialize to zero, then call cuts_init() on `cuts`. */
 struct active_faults {
     int count;
-    struct active_fault fault[SCHEDULE_CAPACITY]; /* the oldest first */
+    struct active_fault fault[SCHEDULE_CAPACITY]; /* oldest first */
 
-    /* What the commands so far have brought about. */
+    /* The combined effect of the commands so far. */
     struct cuts cuts;
     struct node_set killed, crash_pending, paused;
 };
 
-/* Adds the commands that begin a fault, which is aimed at `target`.  Returns it, without an end,
- * or NULL if it needs no repair. */
+/* Appends the commands that inject `fault` into `target`.  Returns its record, with no end time
+ * set, or NULL if it needs no repair. */
 struct active_fault *active_faults_add(struct active_faults *self,
                                        const struct scheduled_fault *fault, struct node_set target,
                                        const char *statements,
                                        const struct selector_context *context,
                                        struct command_batch *out);
 
-/* Adds the commands that repair the faults whose end has come, and that put back what the others
- * need. */
+/* Appends the commands that repair the expired faults, and that restore what the remaining faults
+ * require. */
 void active_faults_repair(struct active_faults *self, int64_t now_us,
                           const struct selector_context *context, struct command_batch *out);

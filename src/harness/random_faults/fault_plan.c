@@ -24,12 +24,13 @@
 #include "runtime/session/subject_builtin.h"
 #include "runtime/session/subject_program.h"
 
-enum { PERMANENT_EVERY = 3 }; /* of so many runs of the built-in election, one leaves faults */
+/* One in this many runs of the built-in election has permanent faults. */
+enum { PERMANENT_EVERY = 3 };
 
 enum {
     FIRST_SEED_NODES = 3,
-    /* A program without `memory` may need new processes for each run, so that had better be long.
-     * The built-in election gets as many. */
+    /* A program without `memory` may need new processes for each run, so its runs are longer.  The
+     * built-in election gets as many schedules. */
     SCHEDULES_WITHOUT_MEMORY = 3,
 };
 
@@ -60,8 +61,8 @@ void plan_add_final_repairs(struct fault_plan *self) {
     }
 }
 
-/* Returns a number of nodes.  Programs mostly get the fewest that show a kind of mistake, since a
- * run costs more with each: three, and five or four for mistakes in counting a quorum. */
+/* Draws a cluster size.  For programs, whose runs cost more with each node, it favours the smallest
+ * sizes that expose a class of bugs: three, and five or four for bugs in quorum counting. */
 static uint8_t draw_size(struct rng *rng, const struct plan_options *options) {
     static const uint8_t weights[NODES_MAX + 1] = { 0, 0, 4, 24, 6, 9, 1, 1, 1, 1, 1 };
     if (options->programs == NULL)
@@ -78,9 +79,9 @@ static uint8_t draw_size(struct rng *rng, const struct plan_options *options) {
     return nodes;
 }
 
-/* Starting a process can take long, so the runs of programs begin small.  Returns `value`, but at
- * most `first` for seed 1, and one more for each further seed.  Only the seed decides, and not its
- * place in the search, so that it repeats its run when given alone. */
+/* Returns `value`, capped at `first` for seed 1 and at one more for each further seed.  Starting a
+ * process can be slow, so the runs of programs start small.  The cap depends only on the seed, so
+ * that a seed reproduces its run on its own. */
 static uint8_t ramp_up(const struct fault_plan *self, uint8_t first, uint8_t value) {
     const uint64_t steps = self->seed > 0 ? self->seed - 1 : 0;
     if (self->programs == NULL || value <= first || steps >= (uint64_t)(value - first))
@@ -136,7 +137,7 @@ int plan_count_schedules(const struct fault_plan *self) {
     return ramp_up(self, 1, SCHEDULES_WITHOUT_MEMORY);
 }
 
-/* ---- a finished plan ---------------------------------------------------------------- */
+/* ---- recorded plans ---- */
 
 int plan_count_faults(const struct fault_plan *self) {
     int count = self->count;
@@ -168,7 +169,7 @@ int64_t plan_recovery_us(const struct fault_plan *self) {
            timers_join_delay_us(timers);
 }
 
-/* The set without the removed node, and with every later node numbered one lower. */
+/* Returns the set without the removed node, and with every later node numbered one lower. */
 static struct node_set close_gap(struct node_set set, uint8_t removed) {
     const uint16_t below = (uint16_t)(set.bits & set_all(removed).bits);
     return (struct node_set){ (uint16_t)(below | (set.bits >> (removed + 1)) << removed) };
@@ -205,7 +206,7 @@ bool plan_remove_node(struct fault_plan *self, uint8_t removed) {
 
     if (self->config.nodes == NODES_MIN || self->config.nodes <= self->nodes_min)
         return false;
-    /* The setting `voters` names nodes, so none of them may go or get another name. */
+    /* The setting `voters` names nodes, so none of them may be removed or renumbered. */
     if (self->programs != NULL &&
         !set_is_empty(set_minus(self->programs->voters, set_all(removed))))
         return false;
@@ -217,11 +218,11 @@ bool plan_remove_node(struct fault_plan *self, uint8_t removed) {
     }
 
     self->ring[nodes] = 0;
-    /* elect_set_ring() is given a clean array, so that no successor of the larger ring is left. */
+    /* Clear the successors of the larger ring. */
     memset(self->config.next, 0, sizeof self->config.next);
     elect_set_ring(&self->config, self->ring, nodes);
 
-    /* The timers that a user can set stay, so that the faults still fall where they fell. */
+    /* Keep the user-settable timers, so that the faults keep their relative timing. */
     self->config.timers = timers_derive(nodes, self->config.policy, &self->config.timers);
 
     self->count = 0;

@@ -1,5 +1,6 @@
-/* A turn is a fault with all that come together with it.  While the next one waits for its moment,
- * the faults before it go on, or end when their time has come. */
+/* Executes fault schedules in virtual time.  A stage is a group of faults that are injected
+ * together.  While the next stage waits for its trigger, earlier faults stay active until their
+ * end. */
 #include "harness/random_faults/nemesis.h"
 
 #include <string.h>
@@ -23,13 +24,13 @@
 #include "core/trace/state.h"
 
 enum {
-    /* A node that died in an answer comes back while its last messages are still on their way.
-     * That shows whether it had stored what they promise. */
+    /* A node that crashed mid-response restarts while its last messages are still in flight, which
+     * tests whether it had persisted their content. */
     REVIVE_WITHIN_HOPS = 8,
-    TAKEOVER_TENTHS = 20, /* for so long another leader is waited for */
+    TAKEOVER_TENTHS = 20, /* time to wait for another leader */
     EXTRA_WAIT_TENTHS = 15,
     SLOW_ELECTION_TENTHS = 40,
-    STEADY_RENEWALS = 2, /* after which a leader is taken to stay, unless it is struck */
+    STEADY_RENEWALS = 2, /* renewals after which a leader is considered stable */
     STAGES_TAIL_TENTHS = 3,
     EPISODES_TAIL_TENTHS = 15,
 };
@@ -50,8 +51,8 @@ static uint8_t draw_node(struct nemesis *self, struct node_set among) {
     return node;
 }
 
-/* Returns when a fault ends whose length counts from now.  A tenth of P is longer than many a
- * window, so it ends at any time within its last one. */
+/* Returns the end time of a fault whose duration starts now.  The end is random within the last
+ * tenth of P, since many vulnerable windows are shorter than that. */
 static int64_t draw_end_us(struct nemesis *self, const struct scheduled_fault *fault,
                            int64_t now_us) {
     int64_t length_us = tenths_us(self, fault->length_tenths);
@@ -60,10 +61,10 @@ static int64_t draw_end_us(struct nemesis *self, const struct scheduled_fault *f
     return now_us + length_us + fault->length_hops * self->elect.timers.hop_us;
 }
 
-/* ---- waiting for a turn ---- */
+/* ---- waiting for a stage ---- */
 
-/* Lets the faults that have outlasted enough turns begin their last stretch; with `all`, every
- * one. */
+/* Starts the final period of the faults that have outlasted enough stages, or with `all`, of every
+ * fault. */
 static void age_faults(struct nemesis *self, int64_t now_us, bool all) {
     for (int i = 0; i < self->active.count; i++) {
         struct active_fault *active = &self->active.fault[i];
@@ -74,14 +75,14 @@ static void age_faults(struct nemesis *self, int64_t now_us, bool all) {
         if (!all && --fault->outlasted_stages > 0)
             continue;
 
-        /* One that was to outlast a turn which does not come lasts as long as that would have. */
+        /* If the awaited stage never comes, add a random time in its place. */
         const int64_t from_us =
             all ? now_us + draw_below_us(self, tenths_us(self, TENTHS_PER_P)) : now_us;
         active->end_us = draw_end_us(self, fault, from_us);
     }
 }
 
-/* Returns when the last of the faults ends whose ends are known. */
+/* Returns the latest known end time of the active faults. */
 static int64_t repaired_us(const struct nemesis *self, int64_t now_us) {
     int64_t last_us = now_us;
     for (int i = 0; i < self->active.count; i++) {
@@ -92,7 +93,7 @@ static int64_t repaired_us(const struct nemesis *self, int64_t now_us) {
     return last_us;
 }
 
-/* Begins to wait for the moment of the next fault. */
+/* Starts waiting for the trigger of the next fault. */
 static void await_stage(struct nemesis *self, int64_t now_us) {
     self->actor = NODE_NONE;
     self->is_watching = false;
@@ -115,8 +116,7 @@ static void await_stage(struct nemesis *self, int64_t now_us) {
         fault->trigger != TRIGGER_FAILOVER && fault->trigger != TRIGGER_AFTER_REPAIR;
 
     if (fault->trigger == TRIGGER_STABLE) {
-        /* If no leader comes in that time, the run has failed.  But on a slow network none is due.
-         */
+        /* If no leader appears in that time the run has failed, except on a slow network. */
         const int64_t wait_us =
             self->is_slow ? tenths_us(self, SLOW_ELECTION_TENTHS) : plan_recovery_us(self->plan);
         self->watch_from_us = free_us;
@@ -133,7 +133,7 @@ static void await_stage(struct nemesis *self, int64_t now_us) {
         self->poll_us = free_us;
 }
 
-/* Looks at the instant that has just ended for the moment of the next fault. */
+/* Checks whether the instant that has just ended triggers the next fault. */
 static void poll_trigger(struct nemesis *self, int64_t now_us) {
     const struct scheduled_fault *fault =
         &self->schedule.fault[self->is_watching ? self->next_fault : 0];
@@ -157,7 +157,7 @@ static void poll_trigger(struct nemesis *self, int64_t now_us) {
         return;
     }
 
-    /* Under a steady leader no other step comes, and its heartbeats would use up the time. */
+    /* A stable leader causes no other steps, so trigger on a renewal instead of waiting. */
     self->renewals += !set_is_empty(renewers);
     if (self->renewals > STEADY_RENEWALS && trigger != TRIGGER_RENEWAL &&
         fault->trigger != TRIGGER_TAKEOVER) {
@@ -171,8 +171,7 @@ static void poll_trigger(struct nemesis *self, int64_t now_us) {
     self->is_watching = false;
 }
 
-/* A step that has not come in time may still come, if an election is under way that can succeed.
- * So it is waited for once more. */
+/* Extends the wait for a trigger once, if an election can still succeed. */
 static void extend_wait(struct nemesis *self, int64_t now_us) {
     if (!self->is_watching || self->has_extended_wait || !state_can_elect(self->state))
         return;
@@ -181,10 +180,10 @@ static void extend_wait(struct nemesis *self, int64_t now_us) {
     self->inject_us = now_us + tenths_us(self, EXTRA_WAIT_TENTHS);
 }
 
-/* ---- striking ---- */
+/* ---- injecting ---- */
 
-/* Returns how the words for nodes are meant in a turn: `next_fault` and `minority` count from its
- * actor. That is the leader, too, if no node leads. */
+/* Returns the context for resolving node selectors in a stage.  `next_fault` and `minority` are
+ * relative to the actor, which also stands in for the leader if there is none. */
 static struct selector_context context_of(const struct nemesis *self, uint8_t actor,
                                           int64_t now_us) {
     const uint8_t leader = state_leader(self->state, now_us);
@@ -195,7 +194,8 @@ static struct selector_context context_of(const struct nemesis *self, uint8_t ac
     return context;
 }
 
-/* Returns the nodes other than the actor that no fault has set aside, or else any one of them. */
+/* Returns the nodes other than the actor that no fault has disabled, or else one random other
+ * node. */
 static struct node_set voters_of(struct nemesis *self, uint8_t actor) {
     const struct node_set others = set_without(set_all(self->elect.nodes), actor);
     struct node_set voters = others;
@@ -205,7 +205,7 @@ static struct node_set voters_of(struct nemesis *self, uint8_t actor) {
     return set_is_empty(voters) ? set_of(draw_node(self, others)) : voters;
 }
 
-/* Returns the nodes that a fault is aimed at, if that takes more than its words. */
+/* Returns the target nodes of a fault, or the empty set if its selector is sufficient. */
 static struct node_set target_of(struct nemesis *self, const struct scheduled_fault *fault,
                                  const struct selector_context *context) {
     switch (fault->target) {
@@ -225,11 +225,11 @@ static struct node_set target_of(struct nemesis *self, const struct scheduled_fa
 static void begin_fault(struct nemesis *self, const struct scheduled_fault *fault,
                         const struct selector_context *context, int64_t now_us,
                         struct command_batch *out) {
-    /* Faults that last can pile up over many schedules. */
+    /* Permanent faults can accumulate over many schedules. */
     if (self->active.count == SCHEDULE_CAPACITY)
         return;
 
-    /* Nothing tells when a wiped node is safe again, so a run has only one. */
+    /* There is no way to know when a wiped node is safe again, so a run has only one wipe. */
     if (fault->definition->family == FAMILY_WIPE && self->has_wiped)
         return;
     self->has_wiped |= fault->definition->family == FAMILY_WIPE;
@@ -251,7 +251,8 @@ static void begin_fault(struct nemesis *self, const struct scheduled_fault *faul
         active->end_us = draw_end_us(self, fault, now_us + 1);
 }
 
-/* Begins the faults of the next turn.  A paused node takes no request, so those come first. */
+/* Injects the faults of the next stage.  Requests come first, since a paused node cannot handle
+ * them. */
 static void inject_stage(struct nemesis *self, int64_t now_us, struct command_batch *out) {
     uint8_t actor = self->actor != NODE_NONE ? self->actor : state_leader(self->state, now_us);
     if (actor == NODE_NONE)
@@ -296,14 +297,15 @@ static void end_faults(struct nemesis *self, int64_t faults_end_us) {
     if (self->plan->programs != NULL)
         return;
 
-    /* The built-in election owes a leader that lasts; where links stay cut, beyond the deadline. */
+    /* The built-in election must keep a stable leader; with permanent cuts, beyond the recovery
+     * deadline. */
     self->end_us += 2 * self->elect.timers.lease_us;
     if (self->has_permanent_faults && cuts_any(&self->active.cuts))
         self->end_us += plan_recovery_us(self->plan);
 }
 
-/* Begins what shrinking has left of the next schedule.  The first gets the plain seed, which
- * chooses its kind. */
+/* Starts the next schedule, without the faults that shrinking has dropped.  The first schedule gets
+ * the plain seed, which selects its kind. */
 static void begin_schedule(struct nemesis *self, int64_t now_us) {
     const int index = self->schedules_begun++;
     uint64_t seed = self->plan->seed + (uint64_t)index, dropped = 0;
@@ -317,7 +319,7 @@ static void begin_schedule(struct nemesis *self, int64_t now_us) {
     self->next_fault = 0;
     await_stage(self, now_us);
     if (self->schedule.count == 0)
-        self->inject_us = now_us + 1; /* with nothing, so that the run goes on */
+        self->inject_us = now_us + 1; /* an empty stage, so that the run continues */
 }
 
 void nemesis_init(struct nemesis *self, const struct fault_plan *plan, const struct state *state) {
@@ -361,7 +363,7 @@ void nemesis_on_event(struct nemesis *self, const struct event *event) {
     }
 }
 
-/* Returns when the next fault ends, or a node that died in an answer comes back. */
+/* Returns when the next fault ends, or a node that crashed mid-response restarts. */
 static int64_t next_repair_us(const struct nemesis *self) {
     int64_t next_us = TIME_NEVER;
     for (int i = 0; i < self->active.count; i++)
@@ -381,7 +383,7 @@ int64_t nemesis_next_us(const struct nemesis *self) {
     return next_us;
 }
 
-/* A death in an answer is over once it has come. */
+/* A mid-response crash ends when its restart is due. */
 static void end_mid_response_crashes(struct nemesis *self, int64_t now_us) {
     for (uint8_t node = 0; node < self->elect.nodes; node++) {
         if (self->revive_us[node] > now_us)
@@ -425,7 +427,7 @@ void nemesis_invoke(struct nemesis *self, int64_t now_us, struct command_batch *
     const struct selector_context context = context_of(self, 0, now_us);
     active_faults_repair(&self->active, now_us, &context, out);
 
-    /* If the plan is full, its cures end all that is in force. */
+    /* If the plan is full, its final repairs end all active faults. */
     self->commands_left -= out->count;
     if (self->commands_left < 0 || out->count > (int)COUNT_OF(out->command)) {
         out->count = 0;

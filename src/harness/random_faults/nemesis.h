@@ -1,8 +1,9 @@
-/* Plays schedules (harness/random_faults/schedule.h) in virtual time: it watches the events of a
- * run, and says which commands to give when.
+/* The nemesis of simulated runs: executes fault schedules (harness/random_faults/schedule.h) in
+ * virtual time by watching the events of a run and issuing commands.
  *
- * It gives only ordinary commands, and none in the instant of the step at which it aims, but a
- * microsecond later.  So a scenario can say the same, and a failure shrinks like any other. */
+ * It issues only ordinary commands, one microsecond after the step that triggers them.  A scenario
+ * can therefore reproduce them, and a failure shrinks like any other.
+ */
 #pragma once
 
 #include <stdbool.h>
@@ -19,18 +20,18 @@
 #include "core/trace/event.h"
 #include "core/trace/state.h"
 
-/* Large.  The members up to `reached_faults` are for the caller. */
+/* Large.  The members up to reached_faults are public. */
 struct nemesis {
-    int64_t faults_end_us, end_us; /* of the faults and of the run; TIME_NEVER until then */
-    bool has_permanent_faults; /* they have ended with some that are to last; not if the plan got
-                                  full */
-    int reached_faults; /* so many faults of its schedules may have struck, with those that were
-                           dropped */
+    /* end_us is the end of the run; both are TIME_NEVER until known. */
+    int64_t faults_end_us, end_us;
+    bool has_permanent_faults; /* some faults are never repaired; false if the plan overflowed */
+    /* Upper bound on the scheduled faults reached so far, including dropped ones. */
+    int reached_faults;
 
     const struct fault_plan *plan; /* borrowed, like the options and the state */
     const struct plan_options *options;
     const struct state *state;
-    struct elect_config elect; /* its vote_timeout_us is P */
+    struct elect_config elect; /* its vote_timeout_us is P, the failover time */
     struct schedule_generator generator;
     struct rng rng;
     struct triggers triggers;
@@ -38,34 +39,34 @@ struct nemesis {
 
     struct schedule schedule;
     int schedules_begun;
-    int schedule_count; /* of the whole run, at most */
-    int next_fault;     /* its first fault that has not struck */
-    int skips;          /* steps that are still to pass before that does */
-    bool is_watching;   /* for its moment */
+    int schedule_count; /* maximum for the whole run */
+    int next_fault;     /* index of the next fault to inject */
+    int skips;          /* matching steps to skip before injecting it */
+    bool is_watching;   /* waiting for its trigger */
     bool has_extended_wait;
-    int renewals;           /* that it has seen meanwhile */
-    uint8_t actor;          /* whose step it has met, or NODE_NONE */
-    int64_t quiet_until_us; /* until then the turn before it takes its course */
-    int64_t watch_from_us;  /* no moment before this counts */
-    int64_t inject_us;      /* when it strikes at the latest */
-    int64_t poll_us;        /* the end of an instant with steps, or TIME_NEVER */
+    int renewals;           /* seen while waiting */
+    uint8_t actor;          /* the node whose step triggered it, or NODE_NONE */
+    int64_t quiet_until_us; /* end of the previous stage's quiet period */
+    int64_t watch_from_us;  /* earlier triggers are ignored */
+    int64_t inject_us;      /* latest time of injection */
+    int64_t poll_us;        /* just after an instant with steps, or TIME_NEVER */
 
-    int64_t revive_us[NODES_MAX]; /* of one that has died in an answer, or TIME_NEVER */
+    int64_t revive_us[NODES_MAX]; /* per node that crashed mid-response, or TIME_NEVER */
     int commands_left;
     bool has_wiped;
-    bool is_slow; /* the network, until the faults end */
+    bool is_slow; /* the network is slow until the faults end */
 };
 
-/* Begins the run of a plan whose faults are to be aimed.  `state` is that of the run, and need not
- * be set up yet. */
+/* Initializes the nemesis for a plan whose faults are yet to be generated.  `state` is the state of
+ * the run, and need not be initialized yet. */
 void nemesis_init(struct nemesis *self, const struct fault_plan *plan, const struct state *state);
 
-/* Takes the next event, which the state includes. */
+/* Handles the next event, after it has been applied to the state. */
 void nemesis_on_event(struct nemesis *self, const struct event *event);
 
 /* Returns when nemesis_invoke() is due, or TIME_NEVER once the faults are over. */
 int64_t nemesis_next_us(const struct nemesis *self);
 
-/* Sets *out to the commands of this instant.  All commands of a run, and the cures of
- * plan_add_final_repairs() after them, fit into a plan. */
+/* Sets *out to the commands that are due now.  All commands of a run, plus those of
+ * plan_add_final_repairs(), fit into a plan. */
 void nemesis_invoke(struct nemesis *self, int64_t now_us, struct command_batch *out);

@@ -1,4 +1,4 @@
-/* The statements of a fault, and the parts of a schedule. */
+/* Formats scheduled faults as statements, and selects subsets of a schedule. */
 #include "harness/random_faults/schedule.h"
 
 #include "core/base/require.h"
@@ -45,7 +45,7 @@ enum fault_target_class fault_target_class(const struct scheduled_fault *self) {
     return classes[self->target];
 }
 
-/* ---- parts ---- */
+/* ---- subsets ---- */
 
 struct schedule schedule_select(const struct schedule *self, unsigned mask) {
     struct schedule kept = { .count = 0 };

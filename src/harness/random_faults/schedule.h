@@ -1,15 +1,15 @@
-/* A schedule of faults that are aimed at roles and at moments, as plain data.
+/* A fault schedule: plain data describing faults by target role and trigger.
  *
- * It is made of episodes.  Each begins in a cluster that has settled, has one to three faults, and
- * ends when all are repaired and the cluster has been checked.  Times are tenths of P, the time of
- * a failover, so a schedule fits fast and slow subjects alike.
+ * A schedule consists of episodes.  Each starts in a stable cluster, has one to three faults, and
+ * ends when all are repaired and the cluster has been checked.  Times are in tenths of P, the
+ * failover time, so that a schedule fits both fast and slow subjects.
  *
- * In virtual time every step of a node can be seen, and time stands still meanwhile.  So a schedule
- * there may instead be a series of turns.  A turn waits for a certain step, such as a vote,
- * and sets aside the node that has taken it, mostly until the next turn.
+ * In virtual time every step of a node is observable, so a schedule may instead be a series of
+ * stages.  A stage waits for a protocol step, such as a vote, and disables the node that took it
+ * (the actor), usually until the next stage.
  *
- * schedule_generator.h draws a schedule.  For a real system schedule_script.h writes it as a
- * scenario, and in virtual time nemesis.h plays it.  shrinker.h finds the part of it that matters.
+ * schedule_generator.h generates a schedule.  schedule_script.h converts it to a scenario for a
+ * real system, and nemesis.h executes it in virtual time.  shrinker.h minimizes it.
  */
 #pragma once
 
@@ -20,7 +20,7 @@
 #include "core/election/timers.h"
 #include "core/scenario/faults.h"
 
-/* Whom a fault strikes, as far as that decides which faults may overlap. */
+/* A coarse class of targets, which determines the faults that may overlap. */
 enum fault_target_class {
     TARGET_CLASS_LEADER,
     TARGET_CLASS_OTHER,
@@ -28,9 +28,8 @@ enum fault_target_class {
     TARGET_CLASS_STORE
 };
 
-/* Symbol, its words in a scenario, its victim, and its weight in an episode.  The last two have
- * no words, and are known only in a turn: the node whose step it has waited for, and the other
- * nodes that no fault has set aside. */
+/* symbol, selector in a scenario, class, weight in an episode.  The last two exist only in stages
+ * and have no selector: the actor, and the other nodes that no fault has disabled. */
 #define FAULT_TARGETS(X)                                                                           \
     X(LEADER, "leader", TARGET_CLASS_LEADER, 8)                                                    \
     X(MINORITY, "minority", TARGET_CLASS_LEADER, 2)                                                \
@@ -53,9 +52,9 @@ enum fault_target {
     TARGET_COUNT
 };
 
-/* The steps that a turn can wait for, those of an election first.  They are told by roles, timers
- * and the number of messages, never by their names.  Symbol, what they are, and weight in the first
- * turn, after one in an election, and after one at a leader. */
+/* The steps that a stage can wait for, election steps first.  They are recognized by roles, timers
+ * and message counts, never by message names.  Columns: symbol, description, and the weights in the
+ * first stage, after a stage in an election, and after a stage at a leader. */
 #define STEP_TRIGGERS(X)                                                                           \
     X(TIMEOUT, "timeouts", 12, 2, 4)                                                               \
     X(REQUEST, "requests for votes", 66, 12, 32)                                                   \
@@ -64,14 +63,14 @@ enum fault_target {
     X(RENEWAL, "renewals", 8, 62, 50)                                                              \
     X(HANDOVER, "handovers", 0, 0, 3)
 
-/* When a fault strikes.  Those of episodes come first, from the most distant to the closest to the
- * fault before it. */
+/* When a fault is injected.  The episode triggers come first, ordered by decreasing distance from
+ * the previous fault. */
 enum fault_trigger {
-    TRIGGER_STABLE,        /* it begins an episode */
-    TRIGGER_AFTER_REPAIR,  /* just after that fault was repaired */
-    TRIGGER_TAKEOVER,      /* while that lasts, as soon as another node leads */
-    TRIGGER_FAILOVER,      /* while that lasts, within the time of a failover */
-    TRIGGER_WITH_PREVIOUS, /* at the same time */
+    TRIGGER_STABLE,       /* starts an episode */
+    TRIGGER_AFTER_REPAIR, /* just after the previous fault was repaired */
+    TRIGGER_TAKEOVER,     /* during the previous fault, as soon as another node leads */
+    TRIGGER_FAILOVER,     /* during the previous fault, within the failover time */
+    TRIGGER_WITH_PREVIOUS,
 #define X(symbol, ...) TRIGGER_##symbol,
     STEP_TRIGGERS(X)
 #undef X
@@ -79,7 +78,7 @@ enum fault_trigger {
 };
 
 enum {
-    SCHEDULE_FAULTS_MAX = 5, /* in episodes */
+    SCHEDULE_FAULTS_MAX = 5, /* in a schedule of episodes */
     SCHEDULE_CAPACITY = 48,
     TENTHS_PER_P = 10,
     OUTLASTS_ALL = UINT8_MAX,
@@ -90,18 +89,18 @@ struct scheduled_fault {
     enum fault_target target;
     uint8_t link[2]; /* two different nodes */
     enum fault_trigger trigger;
-    int delay_tenths;  /* after that moment; for a step, how long it is waited for at most */
+    int delay_tenths;  /* after the trigger; for a step trigger, the maximum wait */
     int length_tenths; /* two faults that overlap end together, after the length of the second */
 
     /* The rest is 0 in episodes. */
-    uint8_t skips;              /* so many steps of its kind pass before it strikes */
+    uint8_t skips;              /* matching steps to skip first */
     uint8_t delay_hops;         /* after that step; with 1, the step's messages arrive first */
-    uint8_t quiet_tenths;       /* no turn follows sooner, so that it can take its course */
-    uint8_t outlasted_stages;   /* its length counts from so many turns later */
-    uint8_t length_hops;        /* is added to its length */
-    bool is_permanent;          /* it is never repaired */
-    uint8_t round_trip_percent; /* of P, which a slow network adds */
-    uint16_t message;           /* the index of the one of --tell */
+    uint8_t quiet_tenths;       /* minimum time until the next stage */
+    uint8_t outlasted_stages;   /* the duration starts this many stages later */
+    uint8_t length_hops;        /* added to the duration */
+    bool is_permanent;          /* never repaired */
+    uint8_t round_trip_percent; /* round-trip time added by a slow network, in percent of P */
+    uint16_t message;           /* index of a --send message */
 };
 
 struct schedule {
@@ -109,25 +108,26 @@ struct schedule {
     struct scheduled_fault fault[SCHEDULE_CAPACITY];
 };
 
-/* Adds the statements that begin a fault, with `separator` between them.  `params` gives the
- * message, and may give other words for the target; the rest follows from the fault and the timers.
- */
+/* Appends the statements that inject a fault, joined by `separator`.  `params` supplies the message
+ * and may override the target; the other parameters come from the fault and the timers. */
 void fault_format_injection(const struct scheduled_fault *self, struct fault_params params,
                             const struct timers *timers, const char *separator, struct text *out);
 
-/* Does it strike while the fault before it lasts? */
+/* Returns true if the fault is injected while the previous one is active. */
 static inline bool fault_overlaps(const struct scheduled_fault *self) {
     return self->trigger >= TRIGGER_TAKEOVER;
 }
 enum fault_target_class fault_target_class(const struct scheduled_fault *self);
 
-/* A part of a schedule has a bit for each fault that it keeps.  Returns the first `count`. */
+/* Returns the mask of the first `count` faults of a schedule. */
 static inline unsigned schedule_prefix_mask(int count) {
     return (1u << count) - 1;
 }
-/* Returns the schedule with only this part.  No two faults come closer than they were. */
+/* Returns the schedule with only the faults in `mask`.  No two faults end up closer than they
+ * were. */
 struct schedule schedule_select(const struct schedule *self, unsigned mask);
-/* Removes the faults that have a bit in `dropped`.  A turn that has any left keeps its moment. */
+/* Removes the faults that have a bit in `dropped`.  A stage with remaining faults keeps its
+ * trigger. */
 void schedule_drop(struct schedule *self, uint64_t dropped);
-/* Returns the part that is the last episode. */
+/* Returns the mask of the faults in the last episode. */
 unsigned schedule_last_episode(const struct schedule *self);

@@ -1,15 +1,16 @@
-/* Draws faults at random, and keeps those that may follow the schedule so far.
+/* Generates fault schedules by rejection sampling.
  *
- * Each seed switches only some families on (Groce et al., "Swarm Testing", ISSTA 2012), so
- * that the same fault often comes twice, and a rare one is not always drowned by the common ones.
+ * Each seed enables only some fault families (Groce et al., "Swarm Testing", ISSTA 2012), so that
+ * the same fault often occurs twice, and rare faults are not crowded out by common ones.
  *
- * A slow system plays only a dozen seeds in a test, which is too few to leave the common faults to
- * chance.  So the first seeds each open with one of them.
+ * A test of a slow system runs only a dozen seeds, too few to leave the common faults to chance.
+ * So each of the first seeds starts with one of them.
  *
- * Simulated runs get the same episodes, but most of their seeds are turns, which take a tenth of
- * the messages.  Most mistakes need only two or three changes of which node runs, each at the right
+ * Simulated runs get the same episodes, but most of their seeds use stages, which need a tenth of
+ * the messages.  Most bugs need only two or three changes of which node runs, each at the right
  * step (Burckhardt et al., "A Randomized Scheduler with Probabilistic Guarantees of Finding Bugs",
- * ASPLOS 2010).  A change that comes at a random time seldom meets that step. */
+ * ASPLOS 2010).  A change at a random time seldom hits that step.
+ */
 #include "harness/random_faults/schedule_generator.h"
 
 #include "harness/random_faults/schedule.h"
@@ -39,8 +40,8 @@ enum {
     BRIEF_MAX_TENTHS = 7,
     LONG_MIN_TENTHS = 15,
     LONG_MAX_TENTHS = 25,
-    DRAWS_MAX = 400,     /* for one fault; the second half is from all families */
-    EPISODES_EVERY = 16, /* of so many seeds of a program, one has episodes */
+    DRAWS_MAX = 400,     /* per fault; the second half draws from all families */
+    EPISODES_EVERY = 16, /* one in this many seeds of a program uses episodes */
     OUTAGES_EVERY = 47,
     OUTAGE_MIN_TENTHS = 100,
     OUTAGE_MAX_TENTHS = 500,
@@ -49,12 +50,12 @@ enum {
     SLOW_FAILOVERS = 2,
     SLOW_FLAPPING_EVERY = 7,
     SLOW_STAGES_EVERY = 13,
-    SCATTERED_EVERY = 2, /* of the built-in election */
+    SCATTERED_EVERY = 2, /* built-in election only */
     SCATTERED_FAULTS = 8,
     RECOVERY_TENTHS = 35,
 };
 
-/* ---- the menu ---- */
+/* ---- applicable faults ---- */
 
 static int count_members(const struct trace_header *header) {
     return header->elect.nodes - system_setup(header)->store_nodes -
@@ -78,7 +79,7 @@ static unsigned targets_of_run(const struct trace_header *header) {
     return targets;
 }
 
-/* Has the run the nodes that the form's own words name, and does anything pass between them? */
+/* Returns true if the run has the nodes that the template names, and they communicate. */
 static bool untargeted_fault_applies(const struct fault_template *definition,
                                      const struct trace_header *header) {
     const int store_nodes = system_setup(header)->store_nodes;
@@ -98,7 +99,7 @@ static unsigned targets_of_template(const struct fault_template *definition,
     if (fault_template_has(definition, TRAIT_FIXED_TARGET))
         return untargeted_fault_applies(definition, header) ? TARGET(LEADER) : 0;
 
-    /* A service keeps its lock on the disk of the store, and only that has a manager or server. */
+    /* A service keeps its lock on the store's disk, and only the store has a manager or server. */
     const bool is_of_component =
         definition->family == FAMILY_MANAGER || definition->family == FAMILY_SERVER;
     if ((is_of_disk || is_of_component) && system_setup(header)->store_nodes > 0)
@@ -133,7 +134,7 @@ struct schedule_generator schedule_generator_for(const struct trace_header *head
     return generator;
 }
 
-/* Returns a bit for each target that the form can have. */
+/* Returns a bit for each allowed target of the template. */
 static unsigned allowed_targets(const struct schedule_generator *generator,
                                 const struct fault_template *definition) {
     for (int i = 0; i < generator->count; i++) {
@@ -144,7 +145,7 @@ static unsigned allowed_targets(const struct schedule_generator *generator,
     return 0;
 }
 
-/* Are the nodes meant to survive this? */
+/* Returns true if the nodes are expected to survive this fault. */
 static bool is_survivable(const struct schedule_generator *generator,
                           const struct fault_template *definition) {
     if (generator->is_mild && !fault_template_has(definition, TRAIT_MILD))
@@ -174,9 +175,9 @@ struct schedule_generator schedule_generator_for_simulation(const struct trace_h
     return generator;
 }
 
-/* ---- what may follow what ---- */
+/* ---- constraints on consecutive faults ---- */
 
-/* Will the second fault find its target, while the first one lasts? */
+/* Returns true if the target of `second` exists while `first` is active. */
 static bool may_overlap(const struct schedule_generator *generator,
                         const struct scheduled_fault *first, const struct scheduled_fault *second) {
     const bool first_targets_leader = fault_target_class(first) == TARGET_CLASS_LEADER;
@@ -214,7 +215,8 @@ static int draw_between(struct rng *rng, int min, int max) {
     return min + (int)rng_below(rng, (uint32_t)(max - min + 1));
 }
 
-/* Returns one of the indexes that have a bit in `allowed`, by their weights; -1 if none has any. */
+/* Draws a weighted index among those with a bit in `allowed`.  Returns -1 if all their weights are
+ * 0. */
 static int draw_weighted(struct rng *rng, const uint8_t *weights, int count, uint64_t allowed) {
     uint32_t total = 0;
     int drawn = -1;
@@ -230,7 +232,7 @@ static int draw_weighted(struct rng *rng, const uint8_t *weights, int count, uin
     return drawn;
 }
 
-/* Returns the index of a form in one of these families, or -1 if the drawn family has none. */
+/* Returns the index of a template in one of `families`, or -1 if the drawn family has none. */
 static int draw_template(struct rng *rng, const struct schedule_generator *generator,
                          uint64_t families) {
 #define X(symbol, weight) weight,
@@ -244,13 +246,14 @@ static int draw_template(struct rng *rng, const struct schedule_generator *gener
     return draw_weighted(rng, weights, generator->count, UINT64_MAX);
 }
 
-/* P is the time to replace a leader that is gone.  A partial fault is noticed so much later. */
+/* P is the time to replace a lost leader.  Returns the extra time needed to detect a partial
+ * fault. */
 static int detection_tenths(const struct fault_template *definition) {
     return fault_template_has(definition, TRAIT_DEPOSES) ? 0 : TENTHS_PER_P;
 }
 
 static int draw_length_tenths(struct rng *rng, const struct fault_template *definition) {
-    /* A node that votes with an empty disk before the failover is over may elect anybody. */
+    /* A node that votes with an empty disk before the failover is over may elect any node. */
     const bool is_long = definition->family == FAMILY_WIPE ||
                          (definition->repair[0] != '\0' && rng_below(rng, 4) > 0);
     if (!is_long)
@@ -271,7 +274,7 @@ draw_fault(struct rng *rng, const struct schedule_generator *generator, int defi
 #define X(symbol, words, victim, weight) weight,
     static const uint8_t target_weights[TARGET_COUNT] = { FAULT_TARGETS(X) };
 #undef X
-    /* Most faults that would overlap are refused, so those moments are drawn more often. */
+    /* Most overlapping faults are rejected, so those triggers have higher weights. */
     static const uint8_t trigger_weights[] = { [TRIGGER_STABLE] = 4,
                                                [TRIGGER_AFTER_REPAIR] = 2,
                                                [TRIGGER_TAKEOVER] = 3,
@@ -290,8 +293,8 @@ draw_fault(struct rng *rng, const struct schedule_generator *generator, int defi
     return fault;
 }
 
-/* A fault that another overlaps lasts until that one ends.  It gets about that length for itself,
- * so that it stays the same fault when shrinking leaves the other out. */
+/* Appends a fault.  An overlapped fault lasts until the later one ends, so its own duration is set
+ * to match; it then stays the same if shrinking removes the later one. */
 static void append(struct schedule *schedule, const struct scheduled_fault *fault) {
     const int lead_tenths[] = { [TRIGGER_TAKEOVER] = TENTHS_PER_P,
                                 [TRIGGER_FAILOVER] = fault->delay_tenths,
@@ -303,7 +306,7 @@ static void append(struct schedule *schedule, const struct scheduled_fault *faul
         added[-1].length_tenths = lead_tenths[fault->trigger] + fault->length_tenths;
 }
 
-/* Adds a fault, if possible from these families.  Returns false if none may follow. */
+/* Adds a fault, preferably from `families`.  Returns false if no fault may follow. */
 static bool add_fault(struct schedule *schedule, struct rng *rng,
                       const struct schedule_generator *generator, uint64_t families,
                       bool begins_episode) {
@@ -326,10 +329,10 @@ static bool add_fault(struct schedule *schedule, struct rng *rng,
     return false;
 }
 
-/* ---- the openings of the first seeds ---- */
+/* ---- initial faults of the first seeds ---- */
 
-/* Adds the fault of this name as an episode of its own, and as long as any that is drawn.
- * Returns false if it is not on the menu. */
+/* Adds the named fault as its own episode, with the maximum duration.  Returns false if the
+ * generator does not allow it. */
 static bool add_plain_fault(struct schedule *schedule, const struct schedule_generator *generator,
                             const char *name, enum fault_target target) {
     struct scheduled_fault fault = { .definition = fault_template_by_name(generator->subject, name),
@@ -347,8 +350,8 @@ static bool add_plain_fault(struct schedule *schedule, const struct schedule_gen
     return true;
 }
 
-/* Returns the faults with which a seed opens; none for most.  Each common fault first strikes the
- * leader.  Then it strikes the store, or else a leader that has taken over: many systems break ties
+/* Returns the fixed initial faults of a seed; most seeds have none.  Each common fault first
+ * targets the leader.  Then it targets the store, or else a second leader: many systems break ties
  * by name, so their first leader is a special case. */
 static struct schedule initial_faults(const struct schedule_generator *generator, uint64_t seed) {
     static const char *const common[] = { "pause", "isolate", "cut-next", "kill" };
@@ -379,7 +382,8 @@ static struct schedule draw_episodes(struct rng *rng, const struct schedule_gene
 
     while (schedule.count < count &&
            add_fault(&schedule, rng, generator, families, schedule.count == initial_count)) {
-        /* Nothing tells when a wiped node has its data again, so the episodes end with it. */
+        /* There is no way to know when a wiped node has its data again, so a wipe ends the
+         * schedule. */
         if (schedule.fault[schedule.count - 1].definition->family == FAMILY_WIPE)
             break;
     }
@@ -387,8 +391,8 @@ static struct schedule draw_episodes(struct rng *rng, const struct schedule_gene
     return schedule;
 }
 
-/* For L3 (stability): a follower leaves and returns again and again, or misses most of what is sent
- * to it.  Whether that disturbs the leader often hangs on the moment. */
+/* Tests stability: a follower repeatedly leaves and returns, or loses most of its inbound messages.
+ * Whether that disturbs the leader often depends on timing. */
 static struct schedule draw_flapping_follower(struct rng *rng,
                                               const struct schedule_generator *generator) {
     static const char *const names[] = { "isolate",     "isolate", "loss-inbound", "loss-inbound",
@@ -400,7 +404,7 @@ static struct schedule draw_flapping_follower(struct rng *rng,
         fault->definition =
             fault_template_by_name(generator->subject, names[rng_below(rng, COUNT_OF(names))]);
         fault->target = TARGET_NEXT;
-        /* The leader must have been followed for a while before it is held to this. */
+        /* Stability applies only after the leader has been followed for a while. */
         fault->delay_tenths = draw_between(rng, 1, BRIEF_MAX_TENTHS) + (i == 0) * TENTHS_PER_P;
         fault->length_tenths = draw_between(rng, TENTHS_PER_P, LONG_MAX_TENTHS);
     }
@@ -408,8 +412,8 @@ static struct schedule draw_flapping_follower(struct rng *rng,
     return schedule;
 }
 
-/* Leaves no majority for many times P.  What grows meanwhile, such as a back-off or a term, must
- * not keep the cluster from recovering. */
+/* Removes the majority for many times P.  Values that grow meanwhile, such as a backoff or a term,
+ * must not prevent recovery. */
 static struct schedule draw_long_outage(struct rng *rng,
                                         const struct schedule_generator *generator) {
     const bool isolates = rng_below(rng, 3) > 0;
@@ -423,8 +427,8 @@ static struct schedule draw_long_outage(struct rng *rng,
     return (struct schedule){ 1, { outage } };
 }
 
-/* Strikes nodes at any time, and leaves the links alone.  Only then is the built-in election held
- * to its tightest bounds. */
+/* Injects node faults at random times, and no link faults.  Only then do the tightest bounds of the
+ * built-in election apply. */
 static struct schedule draw_scattered(struct rng *rng, const struct schedule_generator *generator) {
     static const char *const names[] = { "kill-any", "kill-any",  "resign",   "kill",
                                          "resign",   "pause-any", "pause-any" };
@@ -445,9 +449,9 @@ static struct schedule draw_scattered(struct rng *rng, const struct schedule_gen
     return schedule;
 }
 
-/* Isolates the leader, kills its successor and others, and brings all back at once.  A node that
- * has long been free to vote then meets some that have a later term, and must wait after their
- * start. */
+/* Isolates the leader, kills its successor and others, and restores them all together.  A node
+ * whose vote expired long ago then meets nodes that have a later term and must wait after their
+ * restart. */
 static struct schedule draw_mass_rejoin(struct rng *rng,
                                         const struct schedule_generator *generator) {
     const int delay_tenths = draw_between(rng, LONG_MIN_TENTHS, LONG_MAX_TENTHS);
@@ -465,14 +469,14 @@ static struct schedule draw_mass_rejoin(struct rng *rng,
         .trigger = TRIGGER_WITH_PREVIOUS, .length_tenths = length_tenths
     };
 
-    /* A further fault would put off the deadline of the recovery. */
+    /* A further fault would postpone the recovery deadline. */
     const struct scheduled_fault idle = { fault_template_by_name(generator->subject, "nothing"),
                                           .trigger = TRIGGER_AFTER_REPAIR,
                                           .delay_tenths = RECOVERY_TENTHS };
     return (struct schedule){ 4, { isolation, successor, others, idle } };
 }
 
-/* ---- turns ---- */
+/* ---- stages ---- */
 
 enum {
     STAGES_MIN = 2,
@@ -481,29 +485,28 @@ enum {
     COMPANIONS_MAX = 2,
     STAGE_FAULTS_MAX = 1 + COMPANIONS_MAX * (MESSAGES_PER_STAGE_MAX + 1),
     ENDING_FAULTS_MAX = 2,
-    ALL_TIMERS_TENTHS = 25, /* after which every first timeout has passed */
+    ALL_TIMERS_TENTHS = 25, /* by then every first timeout has expired */
 };
 
-/* A schedule of turns that is being drawn. */
 struct stage_builder {
     struct schedule schedule;
     const struct schedule_generator *generator;
     struct rng *rng;
-    enum turn_phase phase; /* of the last turn; PHASE_COUNT before the first */
+    enum turn_phase phase; /* of the last stage; PHASE_COUNT before the first */
 };
 
 static bool one_in(struct stage_builder *self, uint32_t bound) {
     return rng_below(self->rng, bound) == 0;
 }
 
-/* Returns an index, by these weights. */
+/* Draws an index with the given weights. */
 #define DRAW(self, ...)                                                                            \
     draw_weighted((self)->rng, (const uint8_t[]){ __VA_ARGS__ },                                   \
                   (int)sizeof((const uint8_t[]){ __VA_ARGS__ }), UINT64_MAX)
 
 enum template_use { AS_STAGE, AS_COMPANION, AS_PERMANENT };
 
-/* A node that stays down is the commonest of lasting faults. */
+/* A node that stays down is the most common permanent fault. */
 static uint8_t permanent_weight(const struct fault_template *definition) {
     if (!fault_template_has(definition, TRAIT_REPAIR_OPTIONAL))
         return 0;
@@ -532,8 +535,8 @@ static const struct fault_template *draw_template_for(struct stage_builder *self
                       : fault_template_by_name(self->generator->subject, "nothing");
 }
 
-/* Draws how long a fault lasts.  Mostly its node returns as soon as the next one is set aside, or
- * when the votes for that one have had time to expire. */
+/* Draws the duration of a fault.  Usually its node returns as soon as the next one is disabled, or
+ * once the votes for that one have expired. */
 static void draw_end(struct stage_builder *self, struct scheduled_fault *fault) {
     if (fault_template_has(fault->definition, TRAIT_BRIEF)) {
         fault->length_hops =
@@ -568,7 +571,7 @@ static void draw_end(struct stage_builder *self, struct scheduled_fault *fault) 
     }
 }
 
-/* Adds a fault that comes together with the one before it, and returns it. */
+/* Adds a fault that is injected together with the previous one, and returns it. */
 static struct scheduled_fault *add_together(struct stage_builder *self,
                                             const struct fault_template *definition,
                                             enum fault_target target) {
@@ -581,7 +584,7 @@ static struct scheduled_fault *add_together(struct stage_builder *self,
     return fault;
 }
 
-/* Adds a fault that begins a turn, and returns it. */
+/* Adds a fault that begins a stage, and returns it. */
 static struct scheduled_fault *add_at_step(struct stage_builder *self, enum fault_trigger trigger,
                                            const struct fault_template *definition) {
     static const enum fault_target targets[] = { TARGET_ACTOR, TARGET_LEADER, TARGET_NEXT };
@@ -594,14 +597,14 @@ static struct scheduled_fault *add_at_step(struct stage_builder *self, enum faul
     fault->skips = (uint8_t)DRAW(self, 88, 8, 2, 1, 1);
     fault->delay_hops = one_in(self, 7);
 
-    /* Where an election has several phases, each is to be struck as often as the first. */
+    /* If an election has several phases, target each equally often. */
     if (trigger == TRIGGER_REQUEST && self->generator->election_steps > 1)
         fault->skips += (uint8_t)rng_below(self->rng, (uint32_t)self->generator->election_steps);
     return fault;
 }
 
-/* Tells a node some of the user's messages.  Half of the time it is then in a minority, where it
- * may act on them as if it had its quorum; and it often restarts with what it has made of them. */
+/* Sends a node some --send messages.  Half of the time the node is then in a minority, where it may
+ * wrongly act as if it had a quorum.  It often restarts afterwards, with whatever it persisted. */
 static void add_injected_messages(struct stage_builder *self,
                                   const struct fault_template *definition,
                                   struct scheduled_fault *stage) {
@@ -628,8 +631,8 @@ static void add_injected_messages(struct stage_builder *self,
     restart->length_tenths = 0;
 }
 
-/* Adds what else happens in a turn, mostly to the nodes that it leaves running: a voter that
- * restarts must still know that it has voted for the node that is set aside. */
+/* Adds another fault to a stage, usually on the nodes that are still running: a voter that restarts
+ * must remember its vote for the disabled node. */
 static void add_companion(struct stage_builder *self, struct scheduled_fault *stage) {
     const struct fault_template *definition = draw_template_for(self, AS_COMPANION);
     if (definition->family == FAMILY_TELL)
@@ -654,7 +657,7 @@ static enum fault_trigger draw_step(struct stage_builder *self) {
     return (enum fault_trigger)draw_weighted(self->rng, weights, TRIGGER_COUNT, UINT64_MAX);
 }
 
-/* Adds a turn, and returns whether it asks the leader to resign. */
+/* Adds a stage.  Returns true if it asks the leader to resign. */
 static bool add_stage(struct stage_builder *self, enum fault_trigger trigger) {
     const int first = self->schedule.count;
     self->phase = trigger < TRIGGER_ELECTION ? PHASE_ELECTING : PHASE_LEADING;
@@ -663,7 +666,7 @@ static bool add_stage(struct stage_builder *self, enum fault_trigger trigger) {
     for (int left = DRAW(self, 20, 68, 12); left > 0; left--)
         add_companion(self, stage);
 
-    /* A partition shows its harm only if both sides are left alone for a failover. */
+    /* A partition has an effect only if both sides run undisturbed for a failover. */
     if (stage->outlasted_stages > 0 &&
         one_in(self, stage->definition->family == FAMILY_PARTITION ? 2 : 10))
         stage->quiet_tenths = (uint8_t)draw_between(self->rng, TENTHS_PER_P, 2 * TENTHS_PER_P);
@@ -674,8 +677,8 @@ static bool add_stage(struct stage_builder *self, enum fault_trigger trigger) {
     return resigns;
 }
 
-/* Random timeouts make a contested election rare.  A pause of all nodes lets theirs expire at once,
- * and while no link works, each begins an election of its own. */
+/* Forces a contested election, which randomized timeouts make rare.  Pausing all nodes makes their
+ * timeouts expire together; isolating them makes each start its own election. */
 static void add_contested_election(struct stage_builder *self) {
     const bool pauses = !one_in(self, 3);
     self->schedule.fault[self->schedule.count++] =
@@ -687,8 +690,8 @@ static void add_contested_election(struct stage_builder *self) {
                                   .quiet_tenths = pauses ? 0 : ALL_TIMERS_TENTHS };
 }
 
-/* Adds a fault that is there from the start until after the last turn.  A margin that is too small
- * shows only if messages are slow or clocks drift all the while. */
+/* Adds a fault that lasts from the start until after the last stage.  An insufficient safety margin
+ * shows only if messages are slow or clocks drift throughout. */
 static void add_background(struct stage_builder *self) {
     static const char *const names[] = { "slow-links",  "slower-links",  "slower-links",
                                          "lossy-links", "duplicate-all", "slow-clock" };
@@ -722,8 +725,8 @@ static struct schedule draw_stages(struct rng *rng, const struct schedule_genera
     return self.schedule;
 }
 
-/* Adds one or two faults that stay to the end of the run.  They strike a cluster that has settled,
- * or one in the middle of an election, which the others then have to finish. */
+/* Adds one or two permanent faults, either in a stable cluster or during an election that the other
+ * nodes must then finish. */
 static void add_permanent_faults(struct stage_builder *self) {
     const bool is_settled = one_in(self, 3);
     self->phase = PHASE_COUNT;
@@ -742,8 +745,8 @@ static void add_permanent_faults(struct stage_builder *self) {
         add_together(self, draw_template_for(self, AS_PERMANENT), TARGET_NEXT)->is_permanent = true;
 }
 
-/* Cuts many links one way for good, which an election that passes messages on must survive.  A
- * majority keeps the links among its nodes, so a leader is still due. */
+/* Permanently cuts many links one way, which an election that forwards messages must survive.  A
+ * majority stays fully connected, so a leader is still required. */
 static void add_permanent_cuts(struct stage_builder *self) {
     const struct fault_template *definition =
         fault_template_by_name(self->generator->subject, "cut-one-way");
@@ -762,7 +765,7 @@ static void add_permanent_cuts(struct stage_builder *self) {
     }
 }
 
-/* ---- a network that is slow throughout ---- */
+/* ---- slow network ---- */
 
 static void prepend(struct schedule *schedule, struct scheduled_fault fault) {
     REQUIRE(schedule->count < SCHEDULE_CAPACITY);
@@ -779,8 +782,8 @@ static void slow_down(struct schedule *schedule, const struct schedule_generator
                                       .round_trip_percent = (uint8_t)percent });
 }
 
-/* For L3 (stability), whose judge learns from the loss of the first leader how slow the network may
- * be.  That is never more than half of a timeout. */
+/* Tests stability on a slow network.  The checker learns the tolerable latency from the loss of the
+ * first leader; it is never more than half a timeout. */
 static struct schedule draw_slow_flapping_follower(struct rng *rng,
                                                    const struct schedule_generator *generator) {
     struct schedule schedule = draw_flapping_follower(rng, generator);
@@ -791,10 +794,10 @@ static struct schedule draw_slow_flapping_follower(struct rng *rng,
     return schedule;
 }
 
-/* For L3 (stability): a round trip takes about as long as an election timeout, so nodes ask again
- * before they are answered, and answers still arrive when the election is over.  Any further fault
- * would excuse the winner, so it is left alone until they have.  Then a quick restart of the leader
- * starts the next election. */
+/* Tests stability with a round trip of about one election timeout, so that nodes retry before they
+ * get a reply, and replies arrive after the election.  Any further fault would exempt the winner,
+ * so none is injected until those replies are in.  A quick restart of the leader then starts the
+ * next election. */
 static struct schedule draw_slow_elections(struct rng *rng,
                                            const struct schedule_generator *generator) {
     const int percent = draw_between(rng, 20, 160);
@@ -814,7 +817,7 @@ static struct schedule draw_slow_elections(struct rng *rng,
     return schedule;
 }
 
-/* For safety: answers come just before a timeout, or just after it. */
+/* Tests safety with replies that arrive just before or after a timeout. */
 static struct schedule draw_slow_stages(struct rng *rng,
                                         const struct schedule_generator *generator) {
     struct schedule schedule = draw_stages(rng, generator);
@@ -824,7 +827,7 @@ static struct schedule draw_slow_stages(struct rng *rng,
 
 /* ---- a whole schedule ---- */
 
-/* Some faults were chosen by their names, and not from the menu. */
+/* Needed because some faults are chosen by name, bypassing the generator's list. */
 static void drop_unsurvivable(struct schedule *schedule,
                               const struct schedule_generator *generator) {
     uint64_t dropped = 0;

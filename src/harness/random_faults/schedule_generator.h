@@ -1,4 +1,4 @@
-/* Draws schedules that a correct cluster survives without an operator. */
+/* Generates random fault schedules that a correct cluster survives without an operator. */
 #pragma once
 
 #include <stdbool.h>
@@ -10,42 +10,42 @@
 
 enum { GENERATOR_TEMPLATES_MAX = 64 };
 
-/* What is drawn from. */
+/* The faults and options from which schedules are generated. */
 struct schedule_generator {
     const struct subject *subject;
     uint8_t nodes;
     int count;
     const struct fault_template *templates[GENERATOR_TEMPLATES_MAX];
-    uint16_t targets[GENERATOR_TEMPLATES_MAX]; /* for each form, a bit for each target that it can
-                                                  have */
-    bool preserves_majority;                   /* only a minority is ever struck at a time */
+    uint16_t targets[GENERATOR_TEMPLATES_MAX]; /* per template, a bit per allowed target */
+    bool preserves_majority;                   /* at most a minority is affected at a time */
     bool can_fail_over;                        /* enough nodes are left when the leader is lost */
 
     /* Only in virtual time. */
     bool has_stages;
-    bool tests_stability;      /* every third seed leaves the leader and its majority alone */
+    bool tests_stability;      /* every third seed leaves the leader and its majority unaffected */
     bool has_permanent_faults; /* a schedule ends with faults that are never repaired */
     bool is_continuation;      /* the schedule follows another in its run */
-    bool is_mild;              /* only TRAIT_MILD is drawn, and no node is revived */
+    bool is_mild;              /* only faults with TRAIT_MILD, and no node is revived */
     unsigned exempt_faults;    /* see fault_tolerance_exemptions() */
     uint16_t message_count;
     int election_steps; /* as in the profile */
 };
 
-/* What a program has shown of itself in a run with a single failover. */
+/* Properties of a program, measured in a run with a single failover. */
 struct program_profile {
-    int64_t failover_us; /* P; an estimate, and above 0 */
-    int election_steps;  /* how many instants of an election are TRIGGER_REQUEST */
+    int64_t failover_us; /* P: a positive estimate */
+    int election_steps;  /* instants in one election that match TRIGGER_REQUEST */
     bool uses_storage, has_memory;
     struct fault_tolerance survives;
 };
 
-/* Returns the faults that make sense for the nodes of this run.  The caller removes those whose
- * statements the subject or the machine lacks. */
+/* Returns a generator with the faults that apply to the nodes of this run.  The caller removes
+ * those that the subject or the machine does not support. */
 struct schedule_generator schedule_generator_for(const struct trace_header *header);
-/* The same in virtual time, where the nodes may be told so many different messages. */
+/* Like schedule_generator_for(), but for virtual time, with message_count --send messages. */
 struct schedule_generator schedule_generator_for_simulation(const struct trace_header *header,
                                                             const struct program_profile *profile,
                                                             int message_count);
-/* The same menu and seed always give the same schedule.  It is empty if the menu is. */
+/* Generates the schedule for a seed, deterministically.  It is empty if the generator has no
+ * faults. */
 struct schedule schedule_generate(const struct schedule_generator *generator, uint64_t seed);

@@ -24,7 +24,6 @@ static int64_t tenths_us(const struct trace_header *header, int tenths) {
     return header->elect.timers.vote_timeout_us * tenths / TENTHS_PER_P;
 }
 
-/* Adds the statements that begin a fault, with `separator` between them. */
 static void add_injection(const struct scheduled_fault *fault, const struct trace_header *header,
                           const char *separator, struct text *out) {
     fault_format_injection(fault, (struct fault_params){ 0 }, &header->elect.timers, separator,
@@ -33,7 +32,7 @@ static void add_injection(const struct scheduled_fault *fault, const struct trac
 
 /* ---- the scenario ---- */
 
-/* Adds statements, of which the first comes so long after the line above. */
+/* Appends statements, the first of which comes after_tenths after the previous line. */
 static void put(struct script_writer *self, int after_tenths, const char *statements) {
     for (const char *at = statements, *end = at + strlen(at); at < end; after_tenths = 0) {
         size_t length;
@@ -53,19 +52,19 @@ static void put_expectation(struct script_writer *self, int after_tenths, const 
         text_temp("expect %s within %s", condition, short_duration(limit_us).data));
 }
 
-/* Adds what waits for the moment of a fault.  Returns how much later the fault strikes. */
+/* Appends the statements that wait for a fault's trigger.  Returns the remaining delay in tenths of
+ * P. */
 static int put_trigger(struct script_writer *self, const struct scheduled_fault *fault) {
     switch (fault->trigger) {
     case TRIGGER_STABLE:
         if (!header_is_scheduled(self->header))
             return fault->delay_tenths;
 
-        put(self, 0, "wait job"); /* by chance, a fault would hardly ever meet a short one */
+        put(self, 0, "wait job"); /* a random time would rarely hit a short job */
         return 0;
     case TRIGGER_FAILOVER:
         return fault->delay_tenths;
-    case TRIGGER_AFTER_REPAIR: /* the fault would wait for a leader anyway, but could not demand one
-                                */
+    case TRIGGER_AFTER_REPAIR: /* the fault would wait for a leader anyway, but not require one */
         put_expectation(self, fault->delay_tenths, "leader");
         return 0;
     case TRIGGER_TAKEOVER:
@@ -73,7 +72,7 @@ static int put_trigger(struct script_writer *self, const struct scheduled_fault 
         return 0;
     case TRIGGER_WITH_PREVIOUS:
         return 0;
-    default: /* the steps of a real system cannot be seen */
+    default: /* the steps of a real system are not observable */
         UNREACHABLE();
     }
 }
@@ -96,8 +95,8 @@ static void put_recovery(struct script_writer *self, int after_tenths) {
         put_expectation(self, 0, "writes");
 }
 
-/* Ends an episode.  A node that has returned can do harm at once, or only when it has rejoined.
- * One that never rejoins ends the run, and is left to the final check of the members. */
+/* Ends an episode.  A restored node can cause a failure immediately, or only after it has rejoined.
+ * A node that never rejoins ends the run, and is reported by the final check of the members. */
 static void put_checks(struct script_writer *self) {
     put_recovery(self, TENTHS_PER_P);
     put(self, 0, "wait ready");
@@ -105,8 +104,8 @@ static void put_checks(struct script_writer *self) {
     if (system_setup(self->header)->has_app)
         put(self, 0, "wait app settled");
 
-    /* The monitor judges what is lost.  After a mere `read`, the next fault would not wait for it.
-     */
+    /* The monitor checks for lost writes.  After a plain `read`, the next fault would not wait for
+     * that check. */
     if (header_limits_losses(self->header))
         put(self, 0, "wait nothing lost");
 }
@@ -133,7 +132,7 @@ void schedule_script_write(const struct schedule *schedule, const struct trace_h
     put_checks(&self);
     out->final_crash = self.count;
 
-    /* What faults have done to the nodes that wait shows only when their turn comes. */
+    /* Damage to standby nodes shows only when they take over. */
     if (set_count(header_instances(header)) > 1) {
         put(&self, 1, "crash leader");
         put_expectation(&self, 0, "leader in others");
@@ -156,7 +155,7 @@ void schedule_scenario(const struct schedule *schedule, const struct trace_heade
     scenario_use_real_times(out, &header->elect.timers);
 }
 
-/* ---- in words ---- */
+/* ---- description ---- */
 
 void schedule_describe(const struct schedule *schedule, const struct trace_header *header,
                        struct text *out) {

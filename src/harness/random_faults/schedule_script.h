@@ -1,4 +1,5 @@
-/* Writes a schedule as a scenario.  `test` plays this very text, so `run` repeats what it did. */
+/* Converts a schedule to a scenario.  `test` executes exactly this text, so `run` can reproduce
+ * it. */
 #pragma once
 
 #include "harness/random_faults/schedule.h"
@@ -11,19 +12,21 @@ enum { SCHEDULE_SCRIPT_BYTES = 3072 };
 /* Statements are counted from 0, as the lines of a struct scenario are. */
 struct schedule_script {
     char text[SCHEDULE_SCRIPT_BYTES];
-    int count;                           /* of all statements */
-    int injections[SCHEDULE_FAULTS_MAX]; /* the statement with which each fault begins */
-    int final_crash; /* that which crashes the leader at the end; else `count` */
+    int count;                           /* number of statements */
+    int injections[SCHEDULE_FAULTS_MAX]; /* the first statement of each fault */
+    int final_crash; /* the statement that crashes the leader at the end, or `count` */
 };
 
-/* After each episode the cluster must recover within --recover, or else the run's patience. */
+/* Writes the script for a schedule.  After each episode the cluster must recover within --recover,
+ * or by default the run's wait timeout. */
 void schedule_script_write(const struct schedule *schedule, const struct trace_header *header,
                            struct schedule_script *out);
 
-/* Makes the scenario of that script, with real times. */
+/* Builds the scenario for a schedule, with real times. */
 void schedule_scenario(const struct schedule *schedule, const struct trace_header *header,
                        struct scenario *out);
 
-/* Adds the faults in words: "`kill leader` for 4.5 s; just after that, `pause next` for 0.9 s". */
+/* Appends a description such as "`kill leader` for 4.5 s; just after that, `pause next` for 0.9
+ * s". */
 void schedule_describe(const struct schedule *schedule, const struct trace_header *header,
                        struct text *out);

@@ -1,11 +1,12 @@
-/* A round goes once through the items.  The next begins when all runs that it wants have ended. */
+/* Delta debugging in rounds.  A round passes once over the items, and ends when all its useful runs
+ * have ended. */
 #include "harness/random_faults/shrinker.h"
 
 #include <string.h>
 
 #include "core/base/require.h"
 
-enum { FEW_ITEMS = 5 }; /* among so few, blocks save no runs */
+enum { FEW_ITEMS = 5 }; /* with this few, blocks save no runs */
 
 static int count_items(struct item_set set) {
     int count = 0;
@@ -28,7 +29,7 @@ bool shrinker_is_done(const struct shrinker *self) {
     return self->runs_required > self->task.tries;
 }
 
-/* Returns the record of a part.  A new one takes the place of the oldest. */
+/* Returns the record of a subset.  A new record replaces the oldest. */
 static struct shrink_candidate *record_of(struct shrinker *self, struct item_set subset) {
     for (int i = 0; i < self->candidate_count && i < SHRINKER_CANDIDATES_MAX; i++) {
         if (memcmp(&self->candidates[i].subset, &subset, sizeof subset) == 0)
@@ -53,12 +54,13 @@ static bool awaits_result(const struct shrinker *self) {
 
 /* ---- rounds ---- */
 
-/* The positions of a round are the items, and two more for the whole guess and the empty part. */
+/* A round has one position per item; the first has two more, for the whole guess and the empty
+ * set. */
 static bool is_round_over(const struct shrinker *self) {
     return self->position >= self->task.count + (self->block_size == 0 ? 2 : 0);
 }
 
-/* Returns the guess, then each of its items from the last, and then the empty part. */
+/* Returns the guess, then each of its items from the last, and then the empty set. */
 static struct item_set guess_at(const struct shrinker *self, int position) {
     const int item = self->task.count - position;
     struct item_set subset = { { 0 } };
@@ -71,7 +73,7 @@ static struct item_set guess_at(const struct shrinker *self, int position) {
     return subset;
 }
 
-/* Returns the part at *position, and moves that on. */
+/* Returns the subset at *position, and advances *position. */
 static struct item_set next_subset(const struct shrinker *self, int *position) {
     if (self->block_size == 0)
         return guess_at(self, (*position)++);
@@ -90,7 +92,7 @@ static struct item_set next_subset(const struct shrinker *self, int *position) {
 static void begin_round(struct shrinker *self) {
     const int count = count_items(self->best);
 
-    /* Often an item can go only once another has gone, as a repair after its fault. */
+    /* An item often becomes removable only after another, such as a repair after its fault. */
     if (self->block_size == 1)
         self->runs_required += !self->has_shrunk;
     else if (count <= FEW_ITEMS)
@@ -103,7 +105,7 @@ static void begin_round(struct shrinker *self) {
     self->has_shrunk = false;
 }
 
-/* Moves on to a part that needs a run, or as far as the results allow. */
+/* Advances to a subset that needs a run, or as far as the results allow. */
 static void advance(struct shrinker *self) {
     while (!shrinker_is_done(self)) {
         if (is_round_over(self)) {

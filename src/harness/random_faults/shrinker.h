@@ -1,9 +1,11 @@
-/* Finds the items that a failure needs, such as faults, commands or nodes, by delta debugging
- * (Zeller and Hildebrandt, IEEE TSE 28(2), 2002).
+/* Shrinks a failing set of items, such as faults, commands or nodes, by delta debugging (Zeller and
+ * Hildebrandt, IEEE TSE 28(2), 2002).
  *
- * It hands out parts of them, which may be played side by side, and takes the results in any order.
- * It first tries the caller's guess, and each item of that alone.  Then it leaves out ever smaller
- * blocks, the first items first, and at last single items until none can go. */
+ * The shrinker yields candidate subsets, which may run in parallel, and accepts their results in
+ * any order.  It first tries the caller's guess, and each item of the guess alone.  Then it removes
+ * progressively smaller blocks, first items first, and finally single items until none can be
+ * removed.
+ */
 #pragma once
 
 #include <stdbool.h>
@@ -23,35 +25,37 @@ static inline void item_set_flip(struct item_set *self, int item) {
 }
 
 struct shrink_task {
-    int count;             /* of the items, with all of which a run has failed */
-    struct item_set guess; /* these may well be enough */
-    int tries;             /* an item is needed if so many runs pass without it */
-    bool tries_empty;      /* it may also fail without any */
+    int count;             /* number of items in the failing run */
+    struct item_set guess; /* a subset that is likely to suffice */
+    int tries;             /* an item is required if this many runs pass without it */
+    bool tries_empty;      /* also try the empty set */
 };
 
 struct shrinker {
-    struct item_set best; /* the smallest part that has failed */
+    struct item_set best; /* the smallest failing subset */
 
     /* The rest is private. */
     struct shrink_task task;
-    int block_size;    /* so many items are left out at a time in this round; 0: it guesses */
-    int runs_required; /* of each part, by the end of this round */
-    int position;      /* of the round's next part */
+    int block_size;    /* items removed at a time in this round; 0: trying the guess */
+    int runs_required; /* per subset, by the end of this round */
+    int position;      /* of the round's next subset */
     bool has_shrunk;   /* in this round */
     int candidate_count;
     struct shrink_candidate {
         struct item_set subset;
         int started, ended;
-    } candidates[SHRINKER_CANDIDATES_MAX]; /* the latest; no more may be played at once */
+    } candidates[SHRINKER_CANDIDATES_MAX]; /* the most recent; also limits the parallel runs */
 };
 
 void shrinker_init(struct shrinker *self, struct shrink_task task);
-/* Hands out a part to play.  False: there is none, at least until the next result. */
+/* Yields the next subset to run.  Returns false if there is none, at least until the next
+ * result. */
 bool shrinker_next(struct shrinker *self, struct item_set *subset);
-/* Takes the result of a part that was handed out.  Returns true if that is the best one now. */
+/* Records the result of a subset.  Returns true if it is the new best. */
 bool shrinker_report(struct shrinker *self, struct item_set subset, bool has_failed);
 
-/* Can this part still become the best?  If not, its run may be dropped without a result. */
+/* Returns true if `subset` can still become the best.  Otherwise its run may be cancelled without a
+ * result. */
 bool shrinker_can_improve(const struct shrinker *self, struct item_set subset);
-/* Is each item of the best part known to be needed? */
+/* Returns true if every item of the best subset is known to be required. */
 bool shrinker_is_done(const struct shrinker *self);

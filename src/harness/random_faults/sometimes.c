@@ -1,4 +1,4 @@
-/* Watches the events of a run for the rare situations that random faults should bring about. */
+/* Watches the events of a run for the rare situations that random faults should reach. */
 #include "harness/random_faults/sometimes.h"
 
 #include "core/base/node.h"
@@ -13,13 +13,10 @@
 const struct sometimes_row sometimes_table[SOMETIMES_COUNT] = { SOMETIMES(X) };
 #undef X
 
-/* Marks the situation as seen if it has happened.  A mark is never taken back. */
 static void mark_seen(struct sometimes *self, enum sometimes_kind kind, bool happened) {
     self->seen |= (uint64_t)happened << kind;
 }
 
-/* Notes what a change of role shows: a leader that lost its lease in a minority, a candidate
- * that gave up or had to raise its term, or two candidates at once. */
 static void on_role(struct sometimes *self, const struct state *before, const struct event *event) {
     if (event->role == ROLE_FOLLOWER)
         self->leading_since_cut = set_without(self->leading_since_cut, event->node);
@@ -46,7 +43,6 @@ static bool has_one_way_link(const struct cuts *cuts) {
     return false;
 }
 
-/* Notes under which circumstances a lease is granted or renewed. */
 static void on_lease(struct sometimes *self, const struct state *before,
                      const struct event *event) {
     const uint8_t nodes = before->elect.nodes, votes = set_count(event->votes);
@@ -56,7 +52,7 @@ static void on_lease(struct sometimes *self, const struct state *before,
     mark_seen(self, SOMETIMES_TWO_ROLES,
               !set_is_empty(set_without(state_expired_leaders(before, event->t_us), event->node)));
 
-    /* It still leads although its lease from before the cuts is over. */
+    /* The node still leads although its lease from before the cuts has expired. */
     mark_seen(self, SOMETIMES_HALF_CONNECTED,
               set_has(self->leading_since_cut, event->node) && has_one_way_link(&before->cuts) &&
                   event->t_us > self->cut_us + before->elect.timers.lease_us);
@@ -65,8 +61,7 @@ static void on_lease(struct sometimes *self, const struct state *before,
               !set_is_empty(self->fast) && !set_is_empty(self->slow));
 }
 
-/* Notes a message that arrives after a later one of its link (ids rise in the order of sending),
- * and one whose duplicate has arrived, too. */
+/* Detects reordering (ids rise in send order) and the delivery of both copies of a message. */
 static void on_deliver(struct sometimes *self, const struct event *event) {
     uint64_t *max = &self->delivered_max[event->from][event->to];
     if (event->id < *max)
@@ -117,7 +112,7 @@ void sometimes_event(struct sometimes *self, const struct state *before,
         self->leader_write_node = set_of(node);
         break;
     case EVENT_PAUSE:
-        /* It froze in the very instant in which it began a write to the shared resource. */
+        /* The node paused at the instant at which it began a write to the shared resource. */
         mark_seen(self, SOMETIMES_BEFORE_WRITE,
                   set_has(self->leader_write_node, node) && event->t_us == self->leader_write_us);
         break;
@@ -126,8 +121,8 @@ void sometimes_event(struct sometimes *self, const struct state *before,
                   set_has(state_expired_leaders(before, event->t_us), node));
         break;
     case EVENT_SEND:
-        /* A node passes a release on without being freed by it.  If it follows the release's
-         * origin all the same, then it does so in a later term. */
+        /* A node forwards a resignation without being released by it.  If it follows the sender
+         * nevertheless, it does so in a later term. */
         if (event->reason == REASON_NO_VOTE_TO_RELEASE) {
             mark_seen(self, SOMETIMES_LATE_RELEASE,
                       state_accepted_leader(before, event->from, event->t_us) == event->origin);
@@ -146,7 +141,7 @@ void sometimes_event(struct sometimes *self, const struct state *before,
          * candidate. */
         mark_seen(self, SOMETIMES_SUPERSEDED, event->drop_reason == DROP_SUPERSEDED);
         mark_seen(self, SOMETIMES_EXTINCT, event->drop_reason == DROP_LOWER_PRIORITY);
-        /* the reasons from this one on are those of a message that has returned to its origin */
+        /* The reasons from this one on apply to a message that has returned to its origin. */
         mark_seen(self, SOMETIMES_RETURNED_UNUSED, event->drop_reason >= DROP_NOT_FOLLOWER);
         break;
     case EVENT_MEMBERSHIP:
@@ -161,7 +156,7 @@ void sometimes_event(struct sometimes *self, const struct state *before,
         mark_seen(self, SOMETIMES_SKIPPED_LIVE, set_has(state_running(before), event->skipped));
         break;
     case EVENT_WRITE:
-        /* The shared resource refuses a write if it has seen a higher term. */
+        /* The shared resource rejects a write if it has seen a higher term. */
         mark_seen(self, SOMETIMES_LATE_WRITE, !event->accepted);
         break;
     case EVENT_RELEASE:

@@ -1,5 +1,6 @@
-/* Situations that random faults must bring about now and then.  Properties that always hold
- * prove little if the runs were tame, so `test -v` reports what it never saw. */
+/* Coverage assertions: situations that random faults must sometimes reach.  Passing properties
+ * prove little if the runs were too mild, so `test -v` reports the situations that never
+ * occurred. */
 #pragma once
 
 #include <stdbool.h>
@@ -17,7 +18,7 @@ enum {
     BY_ALL = BY_QUORUM | 1 << QUORUM_NONE,
 };
 
-/* symbol, policies that can show it, what it says */
+/* symbol, policies under which it can occur, description */
 #define SOMETIMES(X)                                                                               \
     X(NODE_DOWN, BY_ALL, "a leader was elected with a node down")                                  \
     X(MINORITY, BY_QUORUM, "the lease of a leader in a minority partition expired")                \
@@ -64,23 +65,22 @@ enum { SOMETIMES_COPIES_MAX = 256 };
 
 /* Zeroed at the start of a run. */
 struct sometimes {
-    uint64_t seen;                                /* a bit for each enum sometimes_kind */
-    struct node_set fast, slow;                   /* clocks */
-    struct node_set leading_since_cut;            /* have led ever since … */
-    int64_t cut_us;                               /* … links were last cut or healed */
+    uint64_t seen;                     /* a bit for each enum sometimes_kind */
+    struct node_set fast, slow;        /* clocks */
+    struct node_set leading_since_cut; /* nodes that have led continuously since cut_us */
+    int64_t cut_us;                    /* when links were last cut or healed */
     uint64_t delivered_max[NODES_MAX][NODES_MAX]; /* the highest id */
     struct sometimes_copy {
         uint64_t id, other; /* a message and its duplicate */
         bool delivered;
     } copy[SOMETIMES_COPIES_MAX];      /* recent ones, at id % SOMETIMES_COPIES_MAX */
-    struct node_set leader_write_node; /* who began the last leader write, and when */
+    struct node_set leader_write_node; /* the node and time of the last leader write */
     int64_t leader_write_us;
 };
 
-/* Notes the situations that an event shows.  `before` is the state before the event. */
+/* Records the situations that an event shows.  `before` is the state before the event. */
 void sometimes_event(struct sometimes *self, const struct state *before, const struct event *event);
 
-/* Can the situation occur under this quorum policy? */
 static inline bool sometimes_applies(enum sometimes_kind kind, enum quorum_policy policy) {
     return (sometimes_table[kind].policies >> policy & 1) != 0;
 }

@@ -1,5 +1,5 @@
-/* A node reports its role at the end of an answer, after its messages.  So a step is judged only
- * when the node's next one begins, or when the caller knows that the instant is over. */
+/* Classifies the steps of nodes as fault triggers.  A node reports its role after its messages, so
+ * a step is classified only when the node's next step begins or the instant is over. */
 #include "harness/random_faults/triggers.h"
 
 #include "harness/random_faults/schedule.h"
@@ -20,7 +20,7 @@ static unsigned triggers_of_leader(const struct triggers *self, const struct sta
     if (step->is_elected)
         return TRIGGER(ELECTION);
 
-    /* Its heartbeats go to all, and on its timer.  Any other message may name a successor. */
+    /* Heartbeats are sent on a timer.  Any other message may name a successor. */
     if (set_has(self->resigning, node) && !step->by_timer && step->sends > 0)
         return TRIGGER(HANDOVER);
 
@@ -29,13 +29,13 @@ static unsigned triggers_of_leader(const struct triggers *self, const struct sta
     return (has_lease ? step->renews : step->by_timer && step->sends > 0) ? TRIGGER(RENEWAL) : 0;
 }
 
-/* A role with a name of the program's own, such as "discovery", may be that of a candidate. */
+/* A custom role such as "discovery" may be a candidate. */
 static bool is_follower(const struct state_node *node) {
     return node->role == ROLE_FOLLOWER &&
            (node->role_name[0] == '\0' || text_equal(node->role_name, "follower"));
 }
 
-/* Returns the moments that the node's last step is. */
+/* Returns the triggers that the node's last step matches. */
 static unsigned triggers_of_step(const struct triggers *self, const struct state *state,
                                  uint8_t node) {
     const struct node_step *step = &self->node[node];
@@ -46,8 +46,8 @@ static unsigned triggers_of_step(const struct triggers *self, const struct state
     if (step->sends == 0)
         return 0;
 
-    /* A program that stores does so in the steps that decide.  Its others, such as a pre-vote or
-     * the repetition of a message, commit nobody to anything. */
+    /* A program that persists state does so in its decisive steps.  Other steps, such as a pre-vote
+     * or a retransmission, commit to nothing. */
     const bool commits = step->stores || step->changes_term;
     if (step->by_timer)
         return TRIGGER(TIMEOUT) | (commits ? TRIGGER(REQUEST) : 0);
@@ -56,12 +56,12 @@ static unsigned triggers_of_step(const struct triggers *self, const struct state
     if (step->sends > 1 || (commits && !is_follower(&state->node[node])))
         return TRIGGER(REQUEST);
 
-    /* What a node answers while it follows nobody may help to elect somebody. */
+    /* A reply from a node without a leader may be a vote. */
     const bool is_free = state->node[node].follows == NODE_NONE;
     return step->by_message && (commits || is_free) ? TRIGGER(VOTE) : 0;
 }
 
-/* Judges the node's last step, and makes room for the next. */
+/* Classifies the node's last step and resets the record for the next. */
 static void end_step(struct triggers *self, const struct state *state, uint8_t node) {
     struct node_step *step = &self->node[node];
     *step = (struct node_step){ .term = step->term,
@@ -82,7 +82,7 @@ static void on_role(struct triggers *self, const struct event *event) {
     self->resigning = set_intersect(self->resigning, self->leading);
 }
 
-/* The events of the built-in election say by themselves which step they are. */
+/* The events of the built-in election identify their step directly. */
 static unsigned triggers_of_known_event(struct triggers *self, const struct event *event) {
     switch (event->kind) {
     case EVENT_SEND:

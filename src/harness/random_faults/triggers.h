@@ -1,7 +1,8 @@
-/* Tells from the events of a run when a node has taken a step at which a fault can be aimed.
+/* Detects, from the events of a run, the protocol steps that can trigger a fault.
  *
- * A step is a node's answer to one input.  It is known by the node's role, by what has woken it and
- * by how many messages it sends, so no program has to use certain names. */
+ * A step is a node's response to one input.  It is classified by the node's role, the kind of input
+ * and the number of messages sent, so programs need not use particular message names.
+ */
 #pragma once
 
 #include <stdbool.h>
@@ -12,28 +13,29 @@
 #include "core/trace/event.h"
 #include "core/trace/state.h"
 
-/* It begins all zero. */
+/* Initialize to zero. */
 struct triggers {
-    bool has_stored;           /* some node, ever */
-    struct node_set leading;   /* have the role of leader */
-    struct node_set resigning; /* of those, the ones that were asked to give it up */
+    bool has_stored;           /* any node has ever stored */
+    struct node_set leading;   /* nodes in the leader role */
+    struct node_set resigning; /* leaders that were asked to resign */
     struct node_step {
-        bool by_timer, by_message; /* what it answers; neither: a command, or its start */
+        bool by_timer, by_message; /* the input; neither: a command or the node's start */
         bool stores, renews, changes_term, is_elected, steps_down;
         uint32_t sends;
-        uint32_t term;     /* the last one that it reported */
-        unsigned triggers; /* of its steps before this one: a bit for each enum fault_trigger */
+        uint32_t term;     /* last reported */
+        unsigned triggers; /* of its completed steps: a bit per enum fault_trigger */
     } node[NODES_MAX];
 };
 
-/* Takes the next event, with the state that includes it.  Returns whether it is part of a step. */
+/* Handles the next event, after it has been applied to `state`.  Returns true if the event is part
+ * of a step. */
 bool triggers_on_event(struct triggers *self, const struct state *state, const struct event *event);
 
-/* Returns the nodes that have taken such a step since the last triggers_consume().  No step may be
- * unfinished. */
+/* Returns the nodes whose steps have matched `trigger` since the last triggers_consume().  All
+ * steps must be complete. */
 struct node_set triggers_matching_nodes(struct triggers *self, const struct state *state,
                                         enum fault_trigger trigger);
 
-/* Does the same, and then forgets all steps. */
+/* Like triggers_matching_nodes(), but then clears all steps. */
 struct node_set triggers_consume(struct triggers *self, const struct state *state,
                                  enum fault_trigger trigger);

@@ -1,5 +1,6 @@
-/* A position is a fault.  The further rows of `link-cut` are its parts, and are added as soon as
- * the first cluster has shown how many links differ. */
+/* The `survey` campaign, with one position per fault.  The additional rows of `link-cut` are parts
+ * of its position, and are added once the first cluster has shown how many distinct links there
+ * are. */
 #include "harness/survey/survey.h"
 
 #include <stdlib.h>
@@ -27,7 +28,7 @@ struct survey {
     struct reporter reporter;
     struct survey_shared *shared;
     struct run_order next_link; /* its part is 0 until `link-cut` has begun */
-    struct scenario scenario;   /* of the row at hand */
+    struct scenario scenario;   /* of the current row */
 };
 
 /* ---- planning a run ---- */
@@ -58,7 +59,7 @@ static void plan_run(struct survey *self, const struct fault_template *fault,
     }
 }
 
-/* Can the system have the fault, on this machine?  If not, *info says why. */
+/* Checks that the system and this machine support the fault. */
 static enum err check_fault(struct survey *self, const struct fault_template *fault,
                             struct err_info *info) {
     struct survey_row row;
@@ -95,7 +96,7 @@ static enum campaign_next next_fault(struct survey *self, struct campaign_run *r
 
     struct err_info error_info;
     if (check_fault(self, fault, &error_info) != ERR_NONE) {
-        error_info.text[strcspn(error_info.text, ":;")] = '\0'; /* advice follows */
+        error_info.text[strcspn(error_info.text, ":;")] = '\0'; /* drop the advice */
         results_add_lines(results, &results->notes,
                           text_temp("%s was left out: %s.", fault->name, error_info.text));
         return NEXT_SKIP;
@@ -135,7 +136,8 @@ static void add_repeat_command(struct results *results, const struct survey_row 
     entry->repeat_command = results_command(results, &changes);
 }
 
-/* The last line is to show the failure that the conclusion tells of, if that is kept. */
+/* Reports an entry.  The final "show" command refers to the failure in the conclusion, if that was
+ * saved. */
 static void report(struct reporter *reporter, struct entry *entry, struct campaign_run *run) {
     struct results *results = &reporter->results;
     const char *shown = results->show_command;
@@ -154,7 +156,7 @@ static void handle_result(struct campaign *campaign, struct campaign_run *run) {
     if (entry == NULL)
         return;
 
-    /* The record of a link row names the ends by their roles, but has no expectations. */
+    /* The recording of a link row names the link's ends by role, but has no expectations. */
     const bool prefers_record = row->plan.fault->survey->sequence == SEQUENCE_EACH_LINK &&
                                 survey_row_missed_phase(row) == SURVEY_PHASES;
     survey_statements_parse(row->script[0] != '\0' ? row->script : "+0s end\n", &self->scenario);

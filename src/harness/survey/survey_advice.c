@@ -1,7 +1,8 @@
-/* Chooses from the evidence of a row what to tell the author of the service.
+/* Derives advice for the author of a service from the evidence of a row.
  *
- * We see a service's lines, its exits and its sockets, but not its lock.  Each piece of advice
- * stands under the condition that shows its reason, and where the run shows none there is none. */
+ * A service's log lines, exits and sockets are observable, but its lock is not.  Advice is given
+ * only if the run shows evidence for its cause.
+ */
 #include "harness/survey/survey_advice.h"
 
 #include <stddef.h>
@@ -18,7 +19,7 @@
 #include "systems/subject/trace/tokens.h"
 #include "systems/subject/trace/work.h"
 
-#define NOTABLE_US (2 * US_PER_S)  /* a cost from which on a row that passes gets a remark */
+#define NOTABLE_US (2 * US_PER_S)  /* a passing row gets a note for a cost of at least this */
 #define WAIT_LAG_US (US_PER_S / 2) /* the end of a wait is noticed within this time */
 enum { EXITS_NOTABLE = 3, REGULAR_MOVES_MIN = 3 };
 
@@ -31,7 +32,7 @@ static void advise(struct advice *out, const char *recommendation) {
 
 /* ---- evidence ---- */
 
-/* When the numbers of the fault were taken. */
+/* Returns when the fault's metrics were taken. */
 static int64_t measured_us(const struct survey_row *row) {
     return row->service.closed_us;
 }
@@ -44,20 +45,20 @@ static bool shuts_holder_down(const struct survey_row *row) {
     return targets_holder(row) && row->service.fault_command == COMMAND_SHUTDOWN;
 }
 
-/* Returns the time from the fault until another copy worked, or 0 if none did. */
+/* Returns the time from the fault until another instance worked, or 0 if none did. */
 static int64_t takeover_us(const struct survey_row *row) {
     const struct phase_evidence *phase = &row->phase[PHASE_FAILOVER];
     return phase->successor != NODE_NONE ? phase->takeover_us - row->fault_us : 0;
 }
 
-/* A time in which a copy has waited for an answer from the store. */
+/* A period in which an instance waited for a response from the store. */
 struct advice_wait {
     uint8_t node; /* NODE_NONE: there was none */
     int64_t length_us;
     bool is_ongoing;
 };
 
-/* Returns the longest wait of these copies that has a part between the two times. */
+/* Returns the longest wait of these instances that overlaps [from_us, until_us]. */
 static struct advice_wait longest_wait_between(const struct survey_row *row,
                                                struct node_set instances, int64_t from_us,
                                                int64_t until_us) {
@@ -77,12 +78,12 @@ static struct advice_wait longest_wait_between(const struct survey_row *row,
     return longest;
 }
 
-/* When the fault was over, and the store served again. */
+/* Returns when the fault was repaired and the store was available again. */
 static int64_t repaired_us(const struct survey_row *row) {
     return time_max(row->repair_us, row->service.store_down_us);
 }
 
-/* Returns a wait with whose end an outage has ended that had outlasted the fault. */
+/* If an outage outlasted the fault, returns the wait that ended together with the outage. */
 static struct advice_wait wait_causing_outage(const struct survey_row *row,
                                               struct work_gap outage) {
     const int64_t end_us = outage.from_us + outage.length_us;
@@ -105,14 +106,14 @@ static void add_wait(struct advice_wait wait, struct advice *out) {
 
 /* ---- failures ---- */
 
-/* Has the fault kept this copy from the store or from renewing, while it was the holder? */
+/* Returns true if `node` held the lock, and the fault kept it from the store or from renewing. */
 static bool was_affected(const struct survey_row *row, uint8_t node) {
     const char *target = row->plan.fault->survey->target;
     return node == row->phase[PHASE_FAULT].leader &&
            (target == NULL || text_starts_with(target, "store"));
 }
 
-/* Adds why the old holder of an overlap went on, and what to change. */
+/* Explains why the old holder kept working during an overlap, and what to change. */
 static void explain_overlap(const struct survey_row *row, const struct work_overlap *overlap,
                             struct advice *out) {
     const char *old = node_name(overlap->old_holder);
@@ -133,7 +134,7 @@ static void explain_overlap(const struct survey_row *row, const struct work_over
         advise(out, TIMEOUT_ADVICE
                ", counting the time between two renewals, and stop working when one fails");
     } else if (!row->service.is_store_wiped && !row->service.has_store_moved) {
-        /* Such a store might have confirmed the lock to both copies. */
+        /* A wiped or failed-over store might have confirmed the lock to both instances. */
         if (is_ongoing && !has_reported_end && overlap->length_us > NOTABLE_US)
             text_addf(&out->notes, "%s never noticed that it had lost the lock, or ignored it\n",
                       old);
@@ -236,7 +237,7 @@ static void describe_long_outage(const struct survey_row *row, int64_t max_downt
     }
 }
 
-/* ---- remarks on a row that passes ---- */
+/* ---- notes on a passing row ---- */
 
 static void add_slow_recovery(const struct survey_row *row, struct work_gap outage,
                               struct advice *out) {
@@ -250,7 +251,7 @@ static void add_slow_recovery(const struct survey_row *row, struct work_gap outa
     advise(out, "give the client a timeout, since TCP tries less and less often");
 }
 
-/* Has the handover after SIGTERM cost downtime, and taken about as long as that after a crash? */
+/* Returns true if the handover after SIGTERM caused downtime comparable to that of a crash. */
 static bool is_shutdown_like_crash(const struct survey_row *row) {
     return shuts_holder_down(row) && row->service.outage.length_us >= NOTABLE_US &&
            takeover_us(row) >= survey_row_last_step_us(row) / 2;
@@ -271,7 +272,7 @@ static void describe_pass(const struct survey_row *row, struct advice *out) {
     add_slow_recovery(row, cost.longest, out);
 }
 
-/* ---- all of it ---- */
+/* ---- the whole row ---- */
 
 static void describe_tokens(const struct system_state *final_state, struct advice *out) {
     tokens_describe_wrong(&final_state->tokens, &final_state->work,
@@ -281,7 +282,7 @@ static void describe_tokens(const struct system_state *final_state, struct advic
     text_add_char(&out->notes, '\n');
 }
 
-/* Tells what had happened to the store in a row that fails. */
+/* Describes what happened to the store in a failing row. */
 static void describe_store(const struct survey_row *row, const struct system_state *final_state,
                            struct advice *out) {
     const bool has_lost_writes = final_state->writes.lost > 0;
@@ -297,7 +298,8 @@ static void describe_store(const struct survey_row *row, const struct system_sta
         advise(out, "keep the lock in a store whose failover loses no writes, such as etcd");
 }
 
-/* Has the row failed by a job that the copy had begun when it got SIGTERM? */
+/* Returns true if the row failed because of a job that was running when its instance got
+ * SIGTERM. */
 static bool has_dropped_job(const struct survey_row *row, const struct job_skip *skip) {
     return skip->count > 0 && skip->periods == 0 && !skip->may_run && shuts_holder_down(row) &&
            skip->node == row->phase[PHASE_FAULT].leader;
@@ -315,7 +317,7 @@ static void describe_moves(const struct survey_row *row, struct advice *out) {
         text_addf(&out->notes, "the lock moved %u time%s without any fault\n",
                   (unsigned)moves->count, plural(moves->count));
 
-    /* It was taken, again and again, from a holder that went on working. */
+    /* The lock was repeatedly taken from a holder that kept working. */
     if (is_regular && row->service.has_split_brain &&
         moves->shortest_us > work_idle_us(&row->service.work, 0))
         advise(out, "see that the holder's renewal extends the lease");

@@ -1,4 +1,5 @@
-/* The entry keeps the verdict of its run, but has fewer words, since it stands beside a table. */
+/* Builds survey entries.  An entry keeps the verdict of its run, but has shorter text, since it
+ * accompanies a table. */
 #include "harness/survey/survey_entry.h"
 
 #include <ctype.h>
@@ -38,7 +39,7 @@ enum {
     ELECTIONS_USUAL = 2, /* one for the fault, and one for its end */
 };
 
-/* ---- what the fault has done ---- */
+/* ---- the fault ---- */
 
 static bool has_cut_link(const struct survey_row *row) {
     return row->plan.fault->survey->sequence == SEQUENCE_EACH_LINK && row->fault_us != TIME_NEVER;
@@ -93,7 +94,7 @@ static void add_label(struct results *results, const struct survey_row *row, str
     entry->label = results_copy(results, label.data);
 }
 
-/* Returns 0 for a fault that is over at once, or that the system may end by itself. */
+/* Returns how long the fault was held, or 0 if it is instantaneous or may heal by itself. */
 static int64_t held_us(const struct survey_row *row) {
     const struct fault_template *fault = row->plan.fault;
     const enum survey_sequence course = fault->survey->sequence;
@@ -125,7 +126,7 @@ static void write_facts(const void *context, struct writer *out) {
 
 /* ---- a real system ---- */
 
-/* Returns the downtime that lies before the fault only because its writes were lost later. */
+/* Returns the downtime before the fault that is due only to writes that were lost later. */
 static int64_t lost_before_us(const struct survey_row *row, const struct writes *writes) {
     if (row->fault_us == TIME_NEVER || writes->past.until_us >= row->fault_us)
         return 0;
@@ -133,8 +134,8 @@ static int64_t lost_before_us(const struct survey_row *row, const struct writes 
     return writes_metrics(writes, 0, row->fault_us).downtime_us - row->down_before_us;
 }
 
-/* Writes what the numbers do not show: a leader that lingered, and the most important other thing.
- */
+/* Describes what the metrics do not show: a stale leader, and the most important other
+ * observation. */
 static void describe_side_effects(const struct campaign_run *run, struct text *out) {
     const struct survey_row *row = run->private_data;
     const struct summary *summary = &run->result.verdict.summary;
@@ -187,7 +188,7 @@ static void describe_system(const struct campaign_run *run, struct entry *entry,
     if (is_by_app)
         entry->metric[SURVEY_FAILED_BY] = SURVEY_BY_APP;
 
-    /* What holds an application up is worth knowing even if the row passes. */
+    /* What delays an application is useful even if the row passes. */
     const bool is_advice =
         is_by_app || (entry->exit == EXIT_PASS && entry->summary.app.is_measured);
     run_explain(run, is_advice ? &advice->recommendations : &advice->notes);
@@ -222,8 +223,8 @@ static void mark_lower_bounds(struct summary *summary, const struct phase_eviden
     summary->failover_due_us = failover->until_us - failover->from_us;
 }
 
-/* The times of a row leave out its last step and the final read of a store, but what these find
- * lost or repeated counts. */
+/* A row's times exclude its last step and the final read of a store, but lost or repeated writes
+ * found there still count. */
 static void set_metrics(const struct survey_row *row, struct entry *entry) {
     struct summary *summary = &entry->summary;
     if (survey_row_has_last_step(row) ||
@@ -251,7 +252,8 @@ static void set_metrics(const struct survey_row *row, struct entry *entry) {
         mark_lower_bounds(&entry->store, failover, entry->store.downtime_us > 0);
 }
 
-/* The worst missed phase is the reason, unless a property was violated.  The others are remarks. */
+/* The worst missed phase becomes the reason, unless a property was violated.  The others become
+ * notes. */
 static void describe_missed_phases(const struct campaign_run *run, struct advice *advice) {
     const struct survey_row *row = run->private_data;
     for (enum survey_phase phase = 0; phase < SURVEY_PHASES; phase++) {
@@ -294,7 +296,7 @@ static void describe_run(const struct campaign_run *run, struct entry *entry,
         text_add(&advice->recommendations, SURVEY_TIMEOUT_ADVICE "\n");
 }
 
-/* The run's own remarks become details. */
+/* Replaces the text of the entry.  The run's own notes become details. */
 static void set_descriptions(struct results *results, const struct campaign_run *run,
                              struct entry *entry) {
     const struct survey_row *row = run->private_data;
@@ -314,7 +316,8 @@ static void set_descriptions(struct results *results, const struct campaign_run 
     results_add_lines(results, &entry->notes, advice.notes.data);
     results_add_lines(results, &entry->advice, advice.recommendations.data);
 
-    /* No line is added twice.  That about the client is a note for all rows. */
+    /* Duplicate lines are skipped.  The line about the client is a note for all rows, so it is
+     * excluded. */
     struct text client = text_local(DESCRIPTION_BYTES);
     header_describe_client(&run->spec.header, &client);
     const char *all = entry->notes;
@@ -327,7 +330,7 @@ static void set_descriptions(struct results *results, const struct campaign_run 
         entry->details = all + notes_bytes;
 }
 
-/* Notes, once for all rows, how far a pass can be trusted. */
+/* Notes the limits of a pass, once for all rows. */
 static void note_caveats(struct results *results, const struct campaign_run *run) {
     const struct work *work = &system_state(&run->result.details)->work;
     struct text note = text_local(DESCRIPTION_BYTES);
@@ -346,7 +349,7 @@ static void note_caveats(struct results *results, const struct campaign_run *run
     results_add_lines(results, &results->notes, note.data);
 }
 
-/* Notes what the evidence rests on, where that is weaker than usual. */
+/* Notes any assumed timeouts on which the evidence rests. */
 static void note_assumptions(struct results *results, const struct campaign_run *run) {
     const struct survey_row *row = run->private_data;
     struct text note = text_local(DESCRIPTION_BYTES);
@@ -361,7 +364,7 @@ static void note_assumptions(struct results *results, const struct campaign_run 
     results_add_lines(results, &results->notes, note.data);
 }
 
-/* Notes a clause, which may be empty, as a sentence. */
+/* Adds a nonempty clause to the notes as a sentence. */
 static void note_clause(struct results *results, struct text *clause) {
     if (clause->length == 0)
         return;

@@ -1,4 +1,4 @@
-/* The evidence of a row, for the trace, for -v, for reports and for JSON. */
+/* Formats the evidence of a row for the trace, -v, reports and JSON. */
 #include "harness/survey/survey_evidence.h"
 
 #include "core/base/node.h"
@@ -28,7 +28,7 @@ static const char *name_or_null(uint8_t node) {
     return node != NODE_NONE ? node_name(node) : NULL;
 }
 
-/* ---- what has been shown ---- */
+/* ---- passed and skipped phases ---- */
 
 static void describe_members(const struct survey_row *row, const struct phase_evidence *phase,
                              struct text *out) {
@@ -85,7 +85,7 @@ static void describe_skipped(const struct survey_row *row, enum survey_phase whi
     }
 }
 
-/* ---- what is missing ---- */
+/* ---- missed phases ---- */
 
 static void describe_missed(const struct survey_row *row, enum survey_phase which,
                             struct text *out) {
@@ -228,7 +228,7 @@ static void write_call(struct writer *out, const char *key, const struct operato
     writer_end(out);
 }
 
-/* Opens the object of a phase, and writes what all phases have. */
+/* Opens the JSON object of a phase, and writes the common members. */
 static void begin_phase_json(struct writer *out, const struct survey_row *row,
                              enum survey_phase which, enum phase_result result) {
     const struct phase_evidence *phase = &row->phase[which];
@@ -268,7 +268,7 @@ void evidence_write_json(const struct survey_row *row, struct writer *out) {
         writer_end(out);
     }
 
-    /* The last step is a part of the recovery, and begins only if the rest has passed. */
+    /* The last step is reported as part of the recovery, and runs only if the rest has passed. */
     const enum survey_phase last = survey_row_has_last_step(row) ? PHASE_LAST_STEP : PHASE_RECOVERY;
     begin_phase_json(out, row, PHASE_RECOVERY, row->phase[last].result);
     write_call(out, "preparation", &row->preparation);

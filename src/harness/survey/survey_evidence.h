@@ -9,9 +9,9 @@
 
 extern const char *const survey_phase_names[SURVEY_PHASES];
 
-/* Appends a clause on what a phase has shown, or on what it lacks. */
+/* Appends a clause on the evidence that a phase has found or is missing. */
 void evidence_describe(const struct survey_row *row, enum survey_phase phase, struct text *out);
-/* Likewise, after the name of the phase and its result. */
+/* Like evidence_describe(), prefixed with the name and result of the phase. */
 void evidence_describe_labelled(const struct survey_row *row, enum survey_phase phase,
                                 struct text *out);
 /* Appends a line for each operator action that has run. */
@@ -19,5 +19,5 @@ void evidence_describe_calls(const struct survey_row *row, struct text *out);
 /* Appends a line with the option that can decide an inconclusive phase. */
 void evidence_advise(const struct survey_row *row, enum survey_phase phase, struct text *out);
 
-/* Writes the members `impact` and `phases` of the row's object; see assets/manual/traces.md. */
+/* Writes the JSON members `impact` and `phases` of the row; see assets/manual/traces.md. */
 void evidence_write_json(const struct survey_row *row, struct writer *out);

@@ -1,4 +1,4 @@
-/* Chooses from the table of faults by what is surveyed. */
+/* Selects the survey faults from the fault table. */
 #include "harness/survey/survey_faults.h"
 
 #include <stddef.h>

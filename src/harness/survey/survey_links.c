@@ -1,4 +1,4 @@
-/* Chooses one node for each part in a cluster, and pairs them. */
+/* Chooses one node per role in a cluster, and pairs them. */
 #include "harness/survey/survey_links.h"
 
 #include "core/base/node.h"
@@ -14,7 +14,7 @@ struct role_list {
     struct survey_link_end endpoints[NODES_MAX];
 };
 
-/* Adds a node, unless another one has its part already. */
+/* Adds a node, unless another node already has its role. */
 static void add_role(struct role_list *self, uint8_t node, const char *role) {
     for (int i = 0; i < self->count && !self->wants_all_links; i++) {
         if (text_equal(self->endpoints[i].role, role))

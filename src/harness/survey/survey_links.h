@@ -1,11 +1,12 @@
-/* The links of a cluster that differ, for the rows `link-cut` of a survey.
+/* The distinct links of a cluster, for the `link-cut` rows of a survey.
  *
- * Two links are alike if their ends play the same parts.  Many systems break ties by the order of
- * their nodes, so the first and the last follower count as different parts.  Beside these and the
- * leader, each other role (witness, store ...) is one part.  Three nodes have three links.
+ * Two links are equivalent if their ends have the same roles.  Many systems break ties by node
+ * order, so the first and the last follower count as different roles.  The leader and each other
+ * role (witness, store ...) count once.  Three nodes have three links.
  *
- * In many systems the first node begins as the leader, and is also the one that prevails in a tie.
- * So one more row has another leader, and cuts a link of which the first node is no end. */
+ * In many systems the first node starts as leader and also wins ties.  So one more row uses another
+ * leader, and cuts a link that does not involve the first node.
+ */
 #pragma once
 
 #include <stdint.h>
@@ -19,19 +20,20 @@ enum { SURVEY_LINKS_MAX = NODES_MAX * (NODES_MAX - 1) / 2 };
 struct survey_link {
     struct survey_link_end {
         uint8_t node;
-        char role[EVENT_WORD_BYTES]; /* "leader", "first follower", or the node's own word */
+        char role[EVENT_WORD_BYTES]; /* "leader", "first follower", or the node's reported role */
     } end[2];
 };
 
 struct survey_links {
     int count;
-    struct survey_link link[SURVEY_LINKS_MAX]; /* those of the leader and its followers first */
+    /* Links between the leader and its followers first. */
+    struct survey_link link[SURVEY_LINKS_MAX];
 };
 
-/* Finds them in a cluster that has started.  Without a leader (NODE_NONE) there are none.
- * Of one's own system no symmetry is known, so `wants_all_links` asks for every link. */
+/* Finds the distinct links of a started cluster; there are none if `leader` is NODE_NONE.
+ * wants_all_links returns every link, for a custom system whose symmetry is unknown. */
 void survey_links_find(struct survey_links *out, const struct state *state, uint8_t leader,
                        bool wants_all_links);
-/* Returns the index of the link between the leader and the last follower, which that row cuts, or
- * -1 if there are fewer than two followers. */
+/* Returns the index of the link between the leader and the last follower, which the extra row cuts,
+ * or -1 if there are fewer than two followers. */
 int survey_links_to_last_follower(const struct survey_links *self);

@@ -23,7 +23,8 @@ enum { ROW_BYTES = 4000, PRINTED_BYTES = 16000, NAME_COLS_MAX = 80 };
 
 /* ---- the conclusion ---- */
 
-/* Is its result independent of any fault?  Such a failure may explain those of the other rows. */
+/* Returns true if the result is independent of any fault.  Such a failure may explain those of the
+ * other rows. */
 static bool is_without_fault(const struct entry *entry) {
     return text_equal(entry->group, SURVEY_NO_FAULT) ||
            entry->metric[SURVEY_FAILED_BY] == SURVEY_BEFORE_FAULT;
@@ -45,7 +46,7 @@ static bool is_worse(const struct entry *entry, const struct entry *other) {
          entry->summary.app.downtime_us != other->summary.app.downtime_us))
         return entry->summary.app.downtime_us > other->summary.app.downtime_us;
 
-    /* The length of an outage that nothing can ride out says nothing about the subject. */
+    /* An outage that no subject could avoid says nothing about this subject. */
     if (entry->exit == EXIT_PASS && entry->summary.is_lower_bound != other->summary.is_lower_bound)
         return other->summary.is_lower_bound;
 
@@ -69,7 +70,7 @@ const struct entry *survey_worst_entry(const struct results *results) {
     return worst;
 }
 
-/* Is the downtime (the application's, if there is one) a sum of several outages? */
+/* Returns true if the downtime (the application's, if there is one) is a sum of several outages. */
 static bool is_sum(const struct entry *entry) {
     const struct summary *summary = &entry->summary;
     const int64_t total_us =
@@ -128,7 +129,7 @@ static void describe_worst(const struct entry *worst, struct text *out) {
         text_add(out, "no downtime was seen");
 }
 
-/* That a service passes must not hide what its store has lost. */
+/* Reports lost writes of the store even if the service passes. */
 static void add_worst_of_store(const struct results *results, struct text *out) {
     const struct entry *worst = NULL;
     for (size_t i = 0; i < results->count; i++) {
@@ -151,7 +152,7 @@ static int64_t app_rank(const struct entry *entry) {
     return 2 * app->is_ongoing + (app->lost_jobs > 0 || app->duplicate_jobs > 0);
 }
 
-/* The user came for the application, even if the worst is the cluster's doing. */
+/* Reports the application's worst result even if the cluster caused the overall worst. */
 static void add_worst_of_app(const struct results *results, const struct entry *worst,
                              struct text *out) {
     const struct entry *found = NULL;
@@ -213,7 +214,7 @@ static void add_sentences(const char *lines, struct text *out) {
         add_sentence(&line, out);
 }
 
-/* Likewise, but only those that *said does not have yet. */
+/* Like add_sentences(), but skips the lines that are already in *printed. */
 static void add_new_sentences(const char *lines, struct text *printed, struct text *out) {
     struct text line = text_local(ROW_BYTES);
     while (results_next_line(&lines, &line)) {
@@ -234,7 +235,7 @@ static void describe_failed_runs(const struct entry_group *group, struct text *o
         text_addf(out, " %zu of %zu runs failed.", failed, group->count);
 }
 
-/* Does the reason say more than the table and the conclusion do? */
+/* Returns true if the reason adds to the table and the conclusion. */
 static bool needs_reason(const struct results *results, const struct entry *entry) {
     const struct entry *worst = survey_worst_entry(results);
     if (entry->exit == EXIT_USAGE && worst != NULL && text_equal(entry->reason, worst->reason))
@@ -248,7 +249,7 @@ static bool needs_reason(const struct results *results, const struct entry *entr
            failed_by == SUMMARY_UNMEASURED && entry != worst;
 }
 
-/* Rows that end before their fault have all tested the same, so the worst stands for them. */
+/* Rows that end before their fault all test the same thing, so the worst represents them. */
 static bool repeats_worst(const struct results *results, const struct entry *entry) {
     const struct entry *worst = survey_worst_entry(results);
     return worst != NULL && entry->metric[SURVEY_FAILED_BY] == SURVEY_BEFORE_FAULT &&
@@ -256,7 +257,8 @@ static bool repeats_worst(const struct results *results, const struct entry *ent
            !text_equal(entry->group, worst->group);
 }
 
-/* Does the row get a verdict of its own, with the application's diagnosis or log lines below? */
+/* Returns true if the row gets a separate verdict, followed by the application's diagnosis or log
+ * lines. */
 static bool has_separate_verdict(const struct results *results, const struct entry *entry) {
     return entry->metric[SURVEY_FAILED_BY] == SURVEY_BY_APP ||
            (entry->log_excerpts[0] != '\0' && entry->cause != CAUSE_INTERRUPTED &&
@@ -285,7 +287,8 @@ static void add_row_lines(const struct results *results, enum audience audience,
             text_addf(&printed, "\n%s", entry->reason);
         }
 
-        /* Rows that fail alike are explained once.  Other remarks qualify a row's own numbers. */
+        /* Rows with the same failure are explained once.  Other notes qualify a row's own
+         * metrics. */
         if (entry->exit == EXIT_VIOLATED && entry->metric[SURVEY_FAILED_BY] == SUMMARY_UNMEASURED)
             add_new_sentences(entry->notes, &printed, &text);
         else
@@ -301,7 +304,7 @@ static void add_row_lines(const struct results *results, enum audience audience,
     }
 }
 
-/* Adds these verdicts.  Advice that a row above has given is not repeated. */
+/* Adds the separate verdicts, without repeating advice. */
 static void add_separate_verdicts(const struct results *results, struct document *out) {
     struct text printed = text_local(PRINTED_BYTES), line = text_local(ROW_BYTES);
     for (struct entry_group group = { 0 }; table_next_group(results, &group);) {
@@ -362,7 +365,7 @@ static void add_notes(const struct results *results, enum audience audience, str
     add_separate_verdicts(results, out);
 }
 
-/* ---- the whole ---- */
+/* ---- the document ---- */
 
 static void describe_setup(const struct results *results, struct text *out) {
     text_addf(out, "%s nodes", short_count((uint64_t)results->total[SURVEY_NODES]).data);
@@ -384,7 +387,7 @@ static void add_runs(const struct results *results, struct document *out) {
     }
 }
 
-/* The totals may come from a file, so they are limited. */
+/* The totals may come from a file, so they are clamped. */
 static struct table_style terminal_style(const struct results *results) {
     const int64_t name_cols = results->total[SURVEY_NAME_COLS];
     return (struct table_style){

@@ -1,4 +1,5 @@
-/* A row is a list of steps.  Each is a function that is called until it returns true. */
+/* The survey row state machine.  A row is a list of steps, each a function that is called until it
+ * returns true. */
 #include "harness/survey/survey_row.h"
 
 #include <string.h>
@@ -22,13 +23,15 @@
 #include "systems/subject/trace/work.h"
 #include "systems/subject/trace/writes.h"
 
-#define EFFECT_MARGIN_US (15 * US_PER_S) /* beyond P, for a fault to touch something */
-#define COMPARISON_US (5 * US_PER_S)     /* one that begins at the deadline may still finish */
-#define COMPARISON_LEAD_US US_PER_S      /* one begins so long before the end of its window */
+/* Added to the failover time, for a fault to take effect. */
+#define EFFECT_MARGIN_US (15 * US_PER_S)
+#define COMPARISON_US (5 * US_PER_S) /* a comparison that begins at the deadline may still finish  \
+                                      */
+#define COMPARISON_LEAD_US US_PER_S  /* a comparison begins this long before its window ends */
 #define TCP_BACKOFF_MAX_US (120 * US_PER_S)
 enum {
-    MAX_EXTENSIONS = 3,       /* a busy machine adds at most so many timeouts to a deadline */
-    STALE_LEADER_WINDOWS = 4, /* an old leader that is still active is observed for so many */
+    MAX_EXTENSIONS = 3,       /* a busy machine adds at most this many timeouts to a deadline */
+    STALE_LEADER_WINDOWS = 4, /* observation time for an old leader that is still active */
 };
 
 /* The arguments of a step. */
@@ -40,7 +43,7 @@ struct row_step {
     const struct system_state *system;
     const struct system_setup *setup;
     int64_t now_us;
-    bool is_first_call; /* this is its first call */
+    bool is_first_call;
     struct survey_action *out;
 };
 
@@ -50,7 +53,7 @@ static int64_t window_us(const struct row_step *self) {
     return steady_window_us(self->state, self->monitor->header.programs.overlap_us);
 }
 
-/* Returns a duration in which a fault is detected, and its consequences show. */
+/* Returns the time in which a fault is detected and its consequences show. */
 static int64_t detection_us(const struct row_step *self) {
     const int64_t failover_us = state_failover_us(self->state);
     return steady_whole_periods_us(self->state, failover_us + failover_us / 4 + window_us(self));
@@ -63,7 +66,7 @@ static int64_t soak_us(const struct row_step *self) {
         detection_us(self));
 }
 
-/* Returns --set patience, or else the default plus extra_us. */
+/* Returns --set wait-timeout, or else the default plus extra_us. */
 static int64_t timeout_us(const struct row_step *self, int64_t extra_us) {
     const int64_t us = state_deadline_us(self->state);
     return self->setup->configured_wait_timeout_us > 0
@@ -132,7 +135,7 @@ static bool end_phase(const struct row_step *self, struct phase_evidence *phase,
     return true;
 }
 
-/* Returns for how long the nodes have waited for a core, if that can explain the delay. */
+/* Returns how long the nodes have waited for a CPU, if that can explain the delay. */
 static int64_t cpu_wait_us(const struct row_step *self, const struct phase_evidence *phase) {
     const struct node_set broken = health_broken(self->state, self->now_us);
     if (!set_is_empty(set_intersect(broken, phase->unhealthy)) ||
@@ -149,7 +152,8 @@ static int64_t deadline_us(const struct row_step *self, const struct phase_evide
            time_min(cpu_wait_us(self, phase), MAX_EXTENSIONS * phase->timeout_us);
 }
 
-/* The one rule for missing evidence: it is a failure only if the deadline is not our guess. */
+/* Ends a phase whose evidence is missing.  That is a failure only if the deadline was configured,
+ * not assumed. */
 static bool miss_deadline(const struct row_step *self, struct phase_evidence *phase,
                           enum phase_gap gap) {
     const bool is_binding =
@@ -168,7 +172,7 @@ static bool miss_deadline(const struct row_step *self, struct phase_evidence *ph
 
 /* What a phase needs beyond one window of service. */
 struct phase_goal {
-    int64_t until_us;  /* the service must last at least until then */
+    int64_t until_us;  /* service must continue at least until this time */
     bool needs_health; /* of all nodes, throughout the window */
     bool needs_takeover;
 };
@@ -199,7 +203,7 @@ static void note_unhealthy(const struct row_step *self, struct phase_evidence *p
     phase->unhealthy = nodes;
 }
 
-/* A comparison also shows why a member does not become ready, so one starts at half-time. */
+/* Starts a comparison halfway to the timeout, since it also shows why a member is not ready. */
 static void request_diagnosis(const struct row_step *self, const struct phase_evidence *phase) {
     if (self->system->health.compares_data && self->row->probed_us < phase->from_us &&
         self->now_us > phase->from_us + phase->timeout_us / 2) {
@@ -208,7 +212,7 @@ static void request_diagnosis(const struct row_step *self, const struct phase_ev
     }
 }
 
-/* An unhealthy node restarts the window, and is remembered for that long, since it may flap. */
+/* An unhealthy node restarts the window, and is remembered for two windows, since it may flap. */
 static void observe_health(const struct row_step *self, struct phase_evidence *phase) {
     struct survey_row *row = self->row;
     const struct node_set nodes = steady_unhealthy(self->state, phase->from_us, self->now_us);
@@ -224,7 +228,8 @@ static void observe_health(const struct row_step *self, struct phase_evidence *p
     }
 }
 
-/* Has the members' data been found equal?  The first call in a window asks for the comparison. */
+/* Returns true if the members' data is equal.  The first call in a window requests the
+ * comparison. */
 static bool members_match(const struct row_step *self, struct phase_evidence *phase) {
     struct survey_row *row = self->row;
     if (self->system->has_roles_by_work)
@@ -273,7 +278,7 @@ static enum phase_gap find_gap(const struct row_step *self, struct phase_evidenc
     return is_store_down ? GAP_STORE : GAP_SERVICE;
 }
 
-/* Returns what completes "waiting for ...". */
+/* Returns the text that follows "waiting for". */
 static const char *describe_wait(const struct row_step *self, const struct phase_evidence *phase,
                                  const struct phase_goal *goal) {
     if (goal->needs_health && self->row->compared_us != TIME_NEVER)
@@ -287,8 +292,8 @@ static const char *describe_wait(const struct row_step *self, const struct phase
     return phase->has_served ? "late effects" : "steady service";
 }
 
-/* Ends a phase in which the cluster has done its part.  The fault is held meanwhile, since a repair
- * would reset the connections on which an application hangs. */
+/* Waits for the application after the cluster has recovered, and ends the phase.  The fault is held
+ * meanwhile, since a repair would reset the connections on which an application hangs. */
 static bool await_app(const struct row_step *self, struct phase_evidence *phase) {
     const struct app *app = &self->system->app;
     const int64_t last_us = app_deadline_us(app, phase->cluster_recovered_us);
@@ -333,7 +338,7 @@ static bool await(const struct row_step *self, struct phase_evidence *phase,
     if (self->out->kind == SURVEY_COMPARE)
         return false;
 
-    /* Harm that comes late gets a whole timeout, and a streak that began in time may finish. */
+    /* A late outage gets a full timeout, and a streak that began in time may finish. */
     int64_t from_us =
         state_store_is_unavailable(self->state) ? phase->from_us : store_back_us(self, phase);
     if (phase->has_served && !goal.needs_takeover)
@@ -379,7 +384,7 @@ static bool check_baseline(const struct row_step *self) {
 
 /* ---- fault ---- */
 
-/* Returns the targets of the fault, as a statement names them. */
+/* Returns the targets of the fault as they appear in a statement. */
 static struct short_text target_selector(const struct row_step *self) {
     const struct survey_link_end *end = self->row->link.end;
     if (self->fault->sequence == SEQUENCE_EACH_LINK)
@@ -413,7 +418,7 @@ static bool inject(const struct row_step *self) {
     else
         survey_fault_format_injection(row->plan.fault, params, &statements);
 
-    /* Each job may have a lock of its own, whose lease no takeover would reveal. */
+    /* Each job may have its own lock, whose lease no takeover would reveal. */
     const bool hides_lease = self->setup->groups.has_job && !self->setup->has_app &&
                              self->setup->is_failover_assumed && self->fault->target == NULL &&
                              self->fault->expected_impact != IMPACT_NODES_STOPPED;
@@ -432,7 +437,7 @@ static bool is_shutting_down(const struct state *state) {
     return false;
 }
 
-/* The row cannot show what it is meant to, but that is no failure of the cluster. */
+/* Ends the row as inconclusive: the upgrade did not work, which is not a failure of the cluster. */
 static bool abort_upgrade(const struct row_step *self, const char *problem) {
     struct phase_evidence *phase = &self->row->phase[PHASE_FAULT];
     phase->gap = GAP_UPGRADE;
@@ -463,7 +468,7 @@ static bool check_effect(const struct row_step *self) {
     if (row->impacts.count[self->fault->expected_impact] > 0)
         return end_phase(self, phase, PHASE_PASSED);
 
-    /* A switchover counts when its command has succeeded, and that has a timeout of its own. */
+    /* A switchover counts once its command has succeeded, which has its own timeout. */
     if (!set_is_empty(state_nodes_with_action(self->state))) {
         self->row->acted_us = self->now_us;
         return wait_for(self, "the end of the action", TIME_NEVER);
@@ -478,13 +483,15 @@ static bool check_effect(const struct row_step *self) {
 
 /* ---- failover ---- */
 
-/* Does a new leader show that the fault was detected?  Not where nodes share or rotate the role. */
+/* Returns true if a new leader shows that the fault was detected.  It does not if nodes share or
+ * rotate the role. */
 static bool has_detected(const struct row_step *self, const struct phase_evidence *phase) {
     return phase->successor != NODE_NONE && phase->leader != NODE_NONE &&
            !self->state->has_many_leaders && !work_has_breaks(&self->system->work, 0);
 }
 
-/* Has the old leader been active beside its successor, without a violation so far? */
+/* Returns true if the old leader has been active alongside its successor, without a violation so
+ * far. */
 static bool has_stale_leader(const struct row_step *self, const struct phase_evidence *phase) {
     const struct work_instance *old = &self->system->work.instance[phase->leader];
     if (self->state->violation_counts[PROPERTY_SINGLE_LEADER] > 0)
@@ -535,7 +542,8 @@ static bool check_failover(const struct row_step *self) {
         (struct phase_goal){ until_us, .needs_takeover = self->fault->moves_leader && !has_moved });
 }
 
-/* Has the failover phase ended in an outage?  A service may work on without its store. */
+/* Returns true if the failover phase ended in an outage.  A service may keep working without its
+ * store. */
 static bool is_down(const struct row_step *self) {
     if (!self->fault->is_total_outage && self->row->phase[PHASE_FAILOVER].gap != GAP_SERVICE &&
         self->row->phase[PHASE_FAILOVER].gap != GAP_STORE)
@@ -590,15 +598,16 @@ static bool run_procedure(const struct row_step *self) {
                             text_equal(target.data, "leader") ? "old-leader" : target.data));
 }
 
-/* A restarted standby would hide that old ones no longer compete.  So the last step crashes it
- * together with the leader, unless it is the only one, which is left to grow old again. */
+/* Returns true if the only standby was just restarted.  A restarted standby would hide that
+ * long-running ones no longer compete, so the last step crashes it together with the leader.  The
+ * only standby is instead given time to age. */
 static bool is_only_standby_new(const struct row_step *self) {
     return self->fault->sequence == SEQUENCE_NO_FAULT &&
            set_count(state_instances(self->state)) == 2;
 }
 
-/* Returns how long the recovery is observed at least.  A lease can still expire after a store has
- * returned, or after a clock was set back to the true time. */
+/* Returns the minimum time to observe the recovery.  A lease can still expire after a store has
+ * returned, or after a clock was reset to the true time. */
 static int64_t recovery_minimum_us(const struct row_step *self) {
     if (is_only_standby_new(self))
         return soak_us(self);
@@ -638,15 +647,15 @@ static bool check_recovery(const struct row_step *self) {
 
 /* ---- the last step ---- */
 
-/* Is a takeover the only way to see that the standbys are of any use? */
+/* Returns true if only a takeover can show that the standbys work. */
 static bool needs_last_step(const struct row_step *self) {
     const bool has_only_roles = header_is_custom_system(&self->monitor->header) &&
                                 !self->setup->has_clients && !self->setup->has_app;
     return (self->system->has_roles_by_work || has_only_roles) && !self->state->has_many_leaders;
 }
 
-/* The crash must neither excuse a missing job nor interrupt one.  So it waits until the jobs so far
- * are checked, and then for the break after a job, if there is any. */
+/* The crash must neither mask a missing job nor interrupt one, so it waits until the jobs so far
+ * are checked, and then for the gap after a job, if there is one. */
 static bool awaits_jobs(const struct row_step *self) {
     const struct work *work = &self->system->work;
     if (!work_is_scheduled(work))
@@ -673,8 +682,9 @@ static bool crash_leader(const struct row_step *self) {
     if (self->fault->sequence == SEQUENCE_NO_FAULT && !is_only_standby_new(self))
         text_addf(&statements, " %s", node_name(set_first(row->targets)));
 
-    /* The holder may have kept its token through a wipe, or drawn the same one from a counter that
-     * was reset.  Only the token that an empty store gives to another copy shows which. */
+    /* The holder may have kept its token through a wipe, or drawn the same one from a reset
+     * counter.  Only the token that an empty store gives to another instance distinguishes the
+     * two. */
     const struct tokens *tokens = &self->system->tokens;
     if (tokens->lock[0].has_token && tokens->wiped_us > tokens->lock[0].acquired_us)
         text_add(&statements, "\ncrash store\nwipe store\nrevive store");
@@ -685,7 +695,7 @@ static bool crash_leader(const struct row_step *self) {
     return run_as(self, statements.data, statements.data);
 }
 
-/* Has the last step shown that the fault ended before it could be detected? */
+/* Returns true if the last step shows that the fault ended before it could be detected. */
 static bool was_fault_too_short(const struct row_step *self) {
     const struct survey_row *row = self->row;
     const struct phase_evidence *last = &row->phase[PHASE_LAST_STEP];
@@ -716,7 +726,7 @@ static bool check_last_step(const struct row_step *self) {
     return true;
 }
 
-/* ---- one node after another ---- */
+/* ---- rolling restarts ---- */
 
 /* Returns the nodes that have yet to be restarted.  Proxies and spares have no version. */
 static struct node_set pending_nodes(const struct row_step *self) {
@@ -730,7 +740,7 @@ static struct node_set pending_nodes(const struct row_step *self) {
     return set_minus(nodes, self->row->restarted);
 }
 
-/* An upgrade takes the leader last. */
+/* An upgrade restarts the leader last. */
 static bool choose_node(const struct row_step *self) {
     struct survey_row *row = self->row;
     const struct node_set pending = pending_nodes(self);
@@ -762,14 +772,14 @@ static bool check_version(const struct row_step *self) {
     return true;
 }
 
-/* Goes back to the step after the baseline, until each node has had its turn. */
+/* Jumps back to the step after the baseline, until every node has been restarted. */
 static bool repeat_for_next_node(const struct row_step *self) {
     if (set_count(pending_nodes(self)) > (self->fault->sequence == SEQUENCE_MIXED_VERSIONS ? 1 : 0))
         self->row->step = 0;
     return true;
 }
 
-/* The upgrades were only the preparation, so the evidence of the fault begins again. */
+/* The upgrades were only preparation, so reset the evidence for the fault. */
 static bool end_upgrades(const struct row_step *self) {
     struct survey_row *row = self->row;
     if (row->leader == NODE_NONE || !set_has(pending_nodes(self), row->leader))
@@ -784,7 +794,7 @@ static bool end_upgrades(const struct row_step *self) {
     return true;
 }
 
-/* ---- the order of the steps ---- */
+/* ---- step sequences ---- */
 
 typedef bool step_function(const struct row_step *self);
 
@@ -813,7 +823,8 @@ static step_function *const mixed_steps[] = {
     run_procedure,  check_recovery, crash_leader,   check_last_step,      NULL,
 };
 
-/* Returns NULL at the end.  Only after a missed failover does a row go on, to count the losses. */
+/* Returns the current step, or NULL at the end.  A missed phase ends the row, except for the
+ * failover, after which the losses are still counted. */
 static step_function *current_step(const struct survey_row *self) {
     static step_function *const *const steps[] = {
         [SEQUENCE_FAILOVER] = sustained_steps,   [SEQUENCE_EACH_LINK] = sustained_steps,
@@ -879,7 +890,7 @@ void survey_row_init(struct survey_row *self, struct survey_plan plan) {
     service_log_init(&self->service);
 }
 
-/* Takes a command of the fault. */
+/* Records a command that injects the fault. */
 static void note_injection(struct survey_row *self, const struct state *state,
                            const struct event *event) {
     const struct fault_survey *fault = self->plan.fault->survey;
@@ -930,7 +941,7 @@ void survey_row_event(struct survey_row *self, const struct monitor *monitor,
     if (self->fault_us == TIME_NEVER || survey_row_has_last_step(self))
         return;
 
-    /* A fenced node is the system's answer to the fault, and not its impact. */
+    /* Fencing a node is the system's reaction to the fault, not part of its impact. */
     const struct state_node *node = event->node < NODES_MAX ? &state->node[event->node] : NULL;
     if (event->kind != EVENT_STOP || node == NULL || node->stop_cause != STOP_BY_PEER)
         impacts_event(&self->impacts, event, node != NULL && node->started_empty);

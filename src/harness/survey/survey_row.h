@@ -2,9 +2,10 @@
  *
  *     baseline -> fault -> failover -> (repair) -> recovery -> (last step)
  *
- * Each phase ends when its evidence is in, or at its deadline.  assets/manual/results.md states the
- * rules.  The machine does no I/O: it reads the monitor, and returns actions for its caller.  A row
- * is plain data, which a worker process hands to its parent.  Times are cluster time. */
+ * Each phase ends when its evidence is complete, or at its deadline; see assets/manual/results.md.
+ * The state machine does no I/O: it reads the monitor, and returns actions for its caller.  A row
+ * is plain data, which a worker process passes to its parent.  Times are cluster time.
+ */
 #pragma once
 
 #include <stdbool.h>
@@ -21,8 +22,8 @@
 #include "systems/subject/trace/health.h"
 #include "systems/subject/trace/impact.h"
 
-#define SURVEY_SOAK_US (60 * US_PER_S)  /* the baseline of the row without a fault */
-#define SURVEY_GRACE_US (30 * US_PER_S) /* from SIGTERM until the row goes on regardless */
+#define SURVEY_SOAK_US (60 * US_PER_S)  /* baseline duration of the row without a fault */
+#define SURVEY_GRACE_US (30 * US_PER_S) /* maximum wait for a shutdown after SIGTERM */
 enum { SURVEY_SCRIPT_BYTES = 8192, SURVEY_PROBLEM_BYTES = 600 };
 
 enum survey_phase {
@@ -30,13 +31,13 @@ enum survey_phase {
     PHASE_FAULT,
     PHASE_FAILOVER,
     PHASE_RECOVERY,
-    PHASE_LAST_STEP, /* completes the recovery where standbys cannot be asked for their health */
+    PHASE_LAST_STEP, /* crashes the leader, if the health of standbys cannot be queried */
     SURVEY_PHASES
 };
 
 enum phase_result {
     PHASE_NOT_REACHED, /* or not completed */
-    PHASE_SKIPPED,     /* the fault touched nothing, or the phase does not apply to it */
+    PHASE_SKIPPED,     /* the fault had no effect, or the phase does not apply */
     PHASE_PASSED,
     PHASE_INCONCLUSIVE,
     PHASE_FAILED,
@@ -50,7 +51,7 @@ enum phase_gap {
     GAP_HEALTH,    /* see `unhealthy` */
     GAP_TAKEOVER,  /* the leadership had to move, and did not */
     GAP_SHUTDOWN,  /* a node did not stop */
-    GAP_UPGRADE,   /* an upgrade has not had its effect; see `problem` */
+    GAP_UPGRADE,   /* an upgrade did not take effect; see `problem` */
     GAP_SAFETY,    /* a property was violated in the baseline */
     GAP_APP,       /* the application did not recover, or cannot be checked; see `problem` */
     GAP_TOO_SHORT, /* the last step took longer than the fault was observed */
@@ -61,20 +62,21 @@ struct phase_evidence {
     enum phase_gap gap;
     int64_t from_us, until_us;
     int64_t timeout_us;           /* without the extension for a busy machine */
-    bool was_overloaded;          /* the wait for a core exceeded the longest extension */
-    struct streak served;         /* the last one */
+    bool was_overloaded;          /* CPU contention exceeded the maximum extension */
+    struct streak served;         /* the latest streak */
     bool has_served;              /* some streak has lasted a whole window */
-    int64_t cluster_recovered_us; /* since when only the application is awaited, or 0 */
+    int64_t cluster_recovered_us; /* since then only the application is awaited; or 0 */
 
-    uint8_t leader, successor; /* when it began, and the first other one; each may be NODE_NONE */
-    int64_t takeover_us;       /* when the successor was first seen */
+    /* The leader at the start, and the first other leader; each may be NODE_NONE. */
+    uint8_t leader, successor;
+    int64_t takeover_us; /* when the successor was first seen */
 
     struct node_set checked, unhealthy;
     struct member_health member[NODES_MAX];
     char problem[SURVEY_PROBLEM_BYTES]; /* untrusted */
 };
 
-/* An action of the system's file that stands for an operator.  `nodes` is empty if none ran. */
+/* An operator procedure from the system's file.  `nodes` is empty if it did not run. */
 struct operator_call {
     struct short_text action;
     struct node_set nodes, failed;
@@ -91,11 +93,11 @@ struct survey_row {
     struct survey_link link; /* for SEQUENCE_EACH_LINK; the caller sets it before the fault */
 
     struct phase_evidence phase[SURVEY_PHASES];
-    enum survey_phase current; /* the one that began last */
+    enum survey_phase current; /* the phase that began last */
     struct impacts impacts;
     struct node_set targets;     /* of the fault */
     int64_t fault_us, repair_us; /* when they began, or TIME_NEVER */
-    int64_t observation_us;      /* how long a fault is observed if nobody takes over */
+    int64_t observation_us;      /* how long a fault is observed if no node takes over */
     bool was_down_at_repair;     /* so the outage is only a lower bound */
     bool was_forced_down;        /* the repair killed a node that was still shutting down */
     struct operator_call preparation, procedure;
@@ -105,36 +107,36 @@ struct survey_row {
     uint64_t elections;     /* since the fault */
     int64_t down_before_us; /* the downtime that was known when the fault began */
     struct service_log service;
-    char script[SURVEY_SCRIPT_BYTES]; /* a scenario that repeats the row */
+    char script[SURVEY_SCRIPT_BYTES]; /* a scenario that reproduces the row */
 
     /* The rest is private. */
     int step;
-    int64_t step_us;      /* when that began, or TIME_NEVER until the last action is done */
-    bool is_rolling;      /* the nodes are being restarted in turn */
-    uint8_t rolling_node; /* which of them */
-    uint8_t leader;       /* before the latest event */
+    int64_t step_us; /* start of the step, or TIME_NEVER until the last action is done */
+    bool is_rolling; /* the nodes are being restarted one by one */
+    uint8_t rolling_node;
+    uint8_t leader; /* before the latest event */
     int64_t script_us, acted_us, compared_us, probed_us, unhealthy_us;
 };
 
 struct survey_action {
     enum survey_action_kind {
-        SURVEY_WAIT,    /* for `wait_description` */
-        SURVEY_RUN,     /* `statements`, which are a scenario */
-        SURVEY_COMPARE, /* the members' data */
-        SURVEY_REPORT,  /* `phase`, which has ended */
+        SURVEY_WAIT,    /* see wait_description */
+        SURVEY_RUN,     /* run `statements` as a scenario */
+        SURVEY_COMPARE, /* compare the members' data */
+        SURVEY_REPORT,  /* report `phase`, which has ended */
         SURVEY_END,
     } kind;
     char statements[2 * SURVEY_STATEMENTS_BYTES];
     enum survey_phase phase;
     const char *wait_description;  /* static storage */
-    int64_t since_us, deadline_us; /* of that wait; the latter may be TIME_NEVER */
+    int64_t since_us, deadline_us; /* of the wait; the deadline may be TIME_NEVER */
 };
 
 void survey_row_init(struct survey_row *self, struct survey_plan plan);
-/* Takes the next event, after the monitor has. */
+/* Handles the next event, after the monitor has processed it. */
 void survey_row_event(struct survey_row *self, const struct monitor *monitor,
                       const struct event *event);
-/* Returns what to do now.  Once the cluster has started, call it after each event and at least
+/* Returns the next action.  Once the cluster has started, call this after each event and at least
  * every STEADY_POLL_US, but not while statements are still running. */
 struct survey_action survey_row_next(struct survey_row *self, const struct monitor *monitor,
                                      int64_t now_us);

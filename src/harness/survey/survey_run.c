@@ -1,4 +1,4 @@
-/* Carries out the actions of a row's state machine in a run. */
+/* Executes the actions of a row's state machine in a run. */
 #include "harness/survey/survey_run.h"
 
 #include <stdlib.h>
@@ -26,7 +26,7 @@ struct survey_observer {
     struct scenario scenario;
 };
 
-/* Leaves the run without a verdict.  It winds down once the note has become an event. */
+/* Makes the run inconclusive.  It ends once the note has become an event. */
 static void give_up(struct survey_observer *self, struct run *run, const char *reason) {
     struct command note = { .kind = COMMAND_NOTE, .note_kind = NOTE_GAVE_UP };
     text_copy(note.note, sizeof note.note, reason);
@@ -53,7 +53,7 @@ static void choose_link(struct survey_observer *self, struct run *run) {
     if (self->row->plan.fault->survey->sequence != SEQUENCE_EACH_LINK)
         return;
 
-    /* The row after the last link is that with another leader. */
+    /* The row after the last link is the one with another leader. */
     const int part = (int)self->job->order.part;
     const int index = part > 0 && part == self->shared->link_count ? to_last : part;
     if (index < 0 || index >= links.count) {
@@ -115,8 +115,8 @@ static void advance(struct survey_observer *self, struct run *run) {
     case SURVEY_REPORT:
         report_phase(self->row, action.phase, run);
 
-        /* Evidence arrives on the clients' tick (see clients_next_tick_us()).  The fault comes
-         * between two ticks, or it would race with a write of every client. */
+        /* Evidence arrives on the clients' tick (see clients_next_tick_us()).  Inject the fault
+         * between two ticks, or it would race with every client's write. */
         if (action.phase == PHASE_BASELINE)
             self->resume_us = (session->now_us / WRITE_EVERY_US + 1) * WRITE_EVERY_US;
         break;
@@ -136,7 +136,7 @@ static int64_t on_poll(void *context, struct run *run) {
     if (!state_is_ready(&monitor->state))
         return TIME_NEVER;
 
-    /* A violation can displace the note of give_up(), so any verdict ends the wait for that. */
+    /* A violation can replace the note from give_up(), so any verdict ends the wait for it. */
     const bool has_verdict = monitor->verdict.exit != EXIT_PASS;
     if (monitor->has_error && has_verdict)
         run_end(run);

@@ -1,18 +1,18 @@
-/* Plays and steers one run of a survey, in a worker. */
+/* Executes one run of a survey, in a worker. */
 #pragma once
 
 #include <stdatomic.h>
 
 #include "campaign/campaign.h"
 
-/* What the runs of a survey tell each other and their parent while they go on.  It lies in shared
- * memory, and begins as zeroes. */
+/* State that the workers of a survey share with each other and their parent, in zero-initialized
+ * shared memory. */
 struct survey_shared {
-    /* The first cluster that starts shows how many links differ, and whether `link-cut` has one
-     * more row, with another leader.  It writes them in this order. */
+    /* The first cluster to start sets these in order.  can_move_leader: `link-cut` has an extra row
+     * with another leader.  link_count: the number of distinct links. */
     atomic_bool has_started, can_move_leader;
     atomic_int link_count;
 };
 
-/* run->own is a struct survey_row with its plan. */
+/* Executes a run whose private data is a struct survey_row with its plan set. */
 void survey_run_execute(struct campaign_run *run, struct survey_shared *shared);

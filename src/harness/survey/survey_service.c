@@ -13,10 +13,10 @@ void service_log_init(struct service_log *self) {
                                   .store_down_us = TIME_PAST };
 }
 
-/* The holder is the copy that was last to begin a stretch of work. */
+/* The holder is the instance that most recently began a period of work. */
 static void track_moves(struct lock_moves *self, const struct work *work) {
     const struct work_interval *period = work->lock[0].interval;
-    if (work_has_breaks(work, 0)) /* its copies may take turns */
+    if (work_has_breaks(work, 0)) /* its instances may alternate */
         return;
 
     uint8_t holder = 0;
@@ -48,7 +48,7 @@ void service_log_tick(struct service_log *self, const struct state *state, int64
     if (!self->has_fault)
         track_moves(&self->moves, work);
 
-    /* The part of an outage before the return of the store is not the service's. */
+    /* The service is not charged for an outage while the store is down. */
     const struct work_gap gap = work_metrics(work, now_us).last;
     const int64_t from_us = time_max(gap.from_us, self->store_down_us);
     const int64_t length_us = gap.from_us + gap.length_us - from_us;

@@ -1,5 +1,5 @@
-/* What a row notes about a service and its store, so that survey_advice.h can explain the result.
- * Times are cluster time. */
+/* The observations of a service and its store during a row, from which survey_advice.h explains the
+ * result.  Times are cluster time. */
 #pragma once
 
 #include <stdbool.h>
@@ -15,33 +15,33 @@ struct lock_moves {
     uint8_t holder;
     uint32_t count;
     int64_t last_us;
-    int64_t shortest_us, longest_us; /* between two of them */
+    int64_t shortest_us, longest_us; /* between two changes */
 };
 
 struct service_log {
     struct lock_moves moves;
     bool has_fault;
-    enum command_kind fault_command; /* the first */
+    enum command_kind fault_command; /* the first command of the fault */
 
     uint8_t store_leader;  /* before the fault */
-    int64_t store_down_us; /* the last time at which the store did not serve, or TIME_PAST */
+    int64_t store_down_us; /* the last time the store was unavailable, or TIME_PAST */
     bool has_store_moved;  /* another node of the store has become its leader */
     bool is_store_wiped;   /* it has come back empty */
 
-    struct work_gap outage;             /* the longest while the store served */
-    uint32_t exits;                     /* of all copies, since the store served after the repair */
-    char last_output[EVENT_TEXT_BYTES]; /* of the last of these; untrusted */
+    struct work_gap outage; /* the longest while the store was available */
+    uint32_t exits;         /* of all instances, since the store recovered after the repair */
+    char last_output[EVENT_TEXT_BYTES]; /* of the last exit; untrusted */
 
-    /* As of the last step, or else of the end of the row. */
-    int64_t closed_us; /* 0 until then */
+    /* A snapshot from the start of the last step, or else from the end of the row. */
+    int64_t closed_us; /* time of the snapshot, or 0 */
     struct work work;
     bool has_split_brain, is_still_split;
 };
 
 void service_log_init(struct service_log *self);
-/* Call this as time passes. */
+/* Updates the log.  Call periodically. */
 void service_log_tick(struct service_log *self, const struct state *state, int64_t now_us);
-/* Takes the first command of the fault, and then each event. */
+/* Record the first command of the fault, and each later event. */
 void service_log_fault(struct service_log *self, const struct state *state,
                        const struct command *command);
 void service_log_event(struct service_log *self, const struct state *state,

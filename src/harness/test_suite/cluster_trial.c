@@ -1,4 +1,5 @@
-/* The monitor judges the run.  Its observer only leaves out the rest of the scenario. */
+/* Runs a fault schedule on a real cluster.  The monitor checks the run; the observer only cuts the
+ * scenario short. */
 #include "harness/test_suite/cluster_trial.h"
 
 #include <stdint.h>
@@ -23,7 +24,7 @@
 #include "systems/subject/trace/action.h"
 #include "systems/subject/trace/setup.h"
 
-#define POLL_US (20 * US_PER_MS) /* for the end of an episode, which has no event */
+#define POLL_US (20 * US_PER_MS) /* the end of an episode has no event */
 
 /* Too large for the stack. */
 struct trial_observer {
@@ -31,7 +32,7 @@ struct trial_observer {
     struct schedule_script script;
     struct scenario scenario;
     int injected;
-    int64_t end_us; /* a failover after the run has failed, or TIME_NEVER */
+    int64_t end_us; /* one failover time after the failure, or TIME_NEVER */
 };
 
 void cluster_trial_prepare(const struct schedule *schedule, struct trace_header *header) {
@@ -53,13 +54,13 @@ static void follow_commands(void *context, struct run *run, const struct event *
         self->injected++;
     trial->has_reached_last_step = runner->index >= self->script.final_crash;
 
-    /* The player notes a wait that was in vain. */
+    /* The runner emits a note when a wait times out. */
     trial->has_lost_node |=
         command_is_note(&event->command, NOTE_PLAIN) &&
         runner->lines[runner->index].statement.condition.kind == CONDITION_READY;
 }
 
-/* Are the checks of an episode over, and has what comes next yet to begin? */
+/* Returns true if the checks of an episode are done and the next step has not begun. */
 static bool is_between_episodes(const struct trial_observer *self, const struct runner *runner) {
     const struct schedule *schedule = &self->trial->schedule;
     if (runner->stage != STAGE_NEXT || runner->index == runner->count)
@@ -99,7 +100,7 @@ static int64_t on_poll(void *context, struct run *run) {
     return session->now_us + POLL_US;
 }
 
-/* Does the system declare that a member needs an operator after such a fault? */
+/* Returns true if the system declares an operator procedure for this fault family. */
 static bool has_procedure(const struct trace_header *header, enum fault_family family) {
     const struct fault_template *definition;
     for (int i = 0; (definition = fault_template_at(header->subject, i)) != NULL; i++) {
@@ -115,8 +116,8 @@ static bool has_procedure(const struct trace_header *header, enum fault_family f
     return false;
 }
 
-/* No procedure runs here, so a member may then rightly stay out.  A system without a file cannot
- * declare any. */
+/* No operator procedure runs here, so a member that needs one may legitimately stay out.  A system
+ * without a file cannot declare any. */
 static bool may_need_operator(const struct schedule *schedule, const struct trace_header *header) {
     for (int i = 0; i < schedule->count; i++) {
         const struct fault_template *definition = schedule->fault[i].definition;

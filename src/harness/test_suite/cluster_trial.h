@@ -1,4 +1,4 @@
-/* Plays a schedule of faults on a real cluster, for as long as there is something to learn. */
+/* Executes a fault schedule on a real cluster, and stops early once the outcome is known. */
 #pragma once
 
 #include <stdbool.h>
@@ -8,12 +8,12 @@
 #include "core/trace/header.h"
 
 struct cluster_trial {
-    struct schedule schedule; /* afterwards, only the faults that have struck */
+    struct schedule schedule; /* afterwards, only the faults that were injected */
     bool has_reached_last_step;
-    bool has_lost_node; /* it did not rejoin, and the run has ended there */
+    bool has_lost_node; /* a node did not rejoin, which ended the run */
 };
 
-/* Makes a header suit the schedule. */
+/* Enables in `header` what the schedule requires. */
 void cluster_trial_prepare(const struct schedule *schedule, struct trace_header *header);
 
 /* Calls run_execute() with the scenario of the schedule. */

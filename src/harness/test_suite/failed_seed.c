@@ -1,5 +1,5 @@
-/* What is told is a run of the scenario that is kept, so `run` agrees with it.  One is played
- * before shrinking, too, because after a signal none can be. */
+/* Reports a failed seed as a run of the saved scenario, so that `run` agrees with the report.  One
+ * such run precedes shrinking, because none is possible after a signal. */
 #include "harness/test_suite/failed_seed.h"
 
 #include <stdlib.h>
@@ -25,20 +25,21 @@
 #include "runtime/threads/sys.h"
 #include "runtime/threads/waiting.h"
 
-/* Shrinking takes a few seconds, also where each life of a node is a new Python process. */
+/* Limits on node starts, so that shrinking takes a few seconds even if each start is a new Python
+ * process. */
 enum { SHRINK_STARTS_MAX = 300, SHRINK_REUSED_STARTS_MAX = 2000 };
 
-/* The commands of a trial, played as a scenario. */
+/* The commands of a trial, executed as a scenario. */
 struct rerun {
     struct scenario *scenario; /* owned */
-    struct campaign_run *run;  /* held; NULL without memory */
+    struct campaign_run *run;  /* holds a reference; NULL if out of memory */
     int faults;
-    const char *prefix;       /* the words before that number */
-    unsigned waivable_faults; /* the survivable faults among them, if they are shrunk */
+    const char *prefix;       /* the text before the fault count */
+    unsigned waivable_faults; /* the waivable faults that remain after shrinking */
 };
 
-/* A `recover` in a scenario is the user's demand, so one that the search has assumed is kept only
- * if the failure needs it. */
+/* A `recover` in a scenario is a user requirement, so an assumed one is saved only if the failure
+ * needs it. */
 static struct trace_header rerun_header(const struct trial *trial) {
     struct trace_header header = plan_header(&trial->recorded, program_version);
     if (header.programs.is_recover_assumed && trial->violation.property != PROPERTY_RECOVERY)
@@ -48,7 +49,7 @@ static struct trace_header rerun_header(const struct trial *trial) {
     return header;
 }
 
-/* Programs get new processes, as they will from `run`. */
+/* Programs get new processes, as they do in `run`. */
 static struct rerun rerun_execute(const struct failed_seed *self, const struct trial *trial) {
     const struct fault_plan *recorded = &trial->recorded;
     struct rerun rerun = { trial_scenario(trial), .faults = plan_count_faults(recorded),
@@ -75,14 +76,14 @@ static bool has_same_failure(const struct failed_seed *self, const struct rerun 
            run->result.failure[0].event.property == self->trial->violation.property;
 }
 
-/* A failure that a reused process has brought forward or put off is not that of its seed. */
+/* A failure whose time depends on process reuse is not the seed's own failure. */
 static bool fails_at_same_time(const struct failed_seed *self, const struct rerun *rerun) {
     return has_same_failure(self, rerun) &&
            rerun->run->result.failure[0].event.t_us == self->trial->violation.t_us;
 }
 
-/* Shrinks a copy of the failure, with the processes of `pool` unless that is NULL, and plays the
- * result with new ones. */
+/* Shrinks a copy of the failure, with the processes of `pool` unless that is NULL, and reruns the
+ * result with new processes. */
 static struct rerun shrink(const struct failed_seed *self, struct process_pool *pool) {
     struct {
         struct fault_plan plan;
@@ -102,7 +103,7 @@ static struct rerun shrink(const struct failed_seed *self, struct process_pool *
     scratch->trial = *self->trial;
     programs_launcher.pool = pool;
 
-    /* A program that misbehaves may take seconds to do so, and seldom needs a certain moment. */
+    /* A protocol violation may take seconds to show, and seldom depends on a trigger. */
     if (self->trial->violation.property != PROPERTY_NODE_PROTOCOL)
         starts -= trial_shrink(&scratch->trial, &scratch->plan, &spec, starts / 2);
 
@@ -121,7 +122,7 @@ static struct rerun shrink(const struct failed_seed *self, struct process_pool *
     return shrunk;
 }
 
-/* A program that has broken the protocol may have done so because its process was new. */
+/* A protocol violation may occur only in a new process. */
 static bool may_reuse(const struct failed_seed *self) {
     return self->plan->programs != NULL &&
            self->trial->violation.property != PROPERTY_NODE_PROTOCOL &&
@@ -195,7 +196,8 @@ static void report_shrunk(const struct failed_seed *self, const struct rerun *or
     rerun_free(&shrunk);
 }
 
-/* The first run has left no trace.  If a program passes the second, that is its mistake. */
+/* Reports a failure that did not reproduce, and so has no trace.  A program that passes the rerun
+ * is nondeterministic. */
 static void report_unreproducible(const struct failed_seed *self, const struct rerun *rerun) {
     struct entry *entry = add_entry(
         self, self->run, "found by random faults; it could not be played again, so it is not kept");
@@ -209,7 +211,8 @@ static void report_unreproducible(const struct failed_seed *self, const struct r
 }
 
 bool failed_seed_report(const struct failed_seed *self) {
-    /* Twins slow shrinking down, and are needed only if the program itself has failed. */
+    /* Duplicate processes for the determinism test slow shrinking down, and are needed only for a
+     * protocol violation. */
     if (self->trial->violation.property != PROPERTY_NODE_PROTOCOL)
         programs_end_determinism_check(self->plan->seed);
 

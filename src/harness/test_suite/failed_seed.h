@@ -1,4 +1,4 @@
-/* What becomes of a simulated run with random faults that has failed. */
+/* Reproduces, shrinks and reports a failed simulated run with random faults. */
 #pragma once
 
 #include "harness/random_faults/fault_plan.h"
@@ -7,7 +7,7 @@
 #include "campaign/campaign.h"
 #include "campaign/reporter.h"
 
-/* All is borrowed. */
+/* All pointers are borrowed. */
 struct failed_seed {
     const struct test_request *request;
     struct reporter *reporter;
@@ -15,10 +15,10 @@ struct failed_seed {
     const struct fault_plan *plan;
     const struct trial *trial;
     struct process_pool *pool; /* for shrinking */
-    bool has_used_pool;        /* so the failure may be due to a reused process */
+    bool has_used_pool;        /* the failure may be due to a reused process */
 };
 
-/* Plays it again with new processes, shrinks it, adds its entry, and keeps it.  Shrinking gets the
- * time of the test once more.  Returns false, and tells nothing, if it has used the pool and does
- * not come again. */
+/* Reruns the seed with new processes, shrinks it, adds its entry, and saves it.  Shrinking may take
+ * as long again as the test's time limit.  Returns false, and reports nothing, if the run used the
+ * pool and the failure does not reproduce. */
 bool failed_seed_report(const struct failed_seed *self);

@@ -1,5 +1,5 @@
-/* P, by which the lengths of faults go, is the longer of the first election and the failover.  Of a
- * program that does not fail over, only the first is known. */
+/* Profiles a program.  P, the unit of fault durations, is the longer of the first election and the
+ * failover, or only the former if the program does not fail over. */
 #include "harness/test_suite/profile.h"
 
 #include "harness/random_faults/fault_plan.h"
@@ -19,13 +19,13 @@
 #include "runtime/program/lockstep.h"
 #include "runtime/session/session.h"
 
-#define PROFILE_SEED UINT64_MAX /* which --seeds does not take */
+#define PROFILE_SEED UINT64_MAX /* not accepted by --seeds */
 
 enum {
-    EVENTS_MAX = 5000, /* of each phase */
+    EVENTS_MAX = 5000, /* per phase */
     ELECTION_STEPS_MAX = 8,
     FAILOVER_HOPS_MIN = 20,
-    SETTLING_HOPS = 5, /* in which the first heartbeats arrive */
+    SETTLING_HOPS = 5, /* time for the first heartbeats to arrive */
 };
 
 enum profile_phase { PROFILE_ELECTION, PROFILE_SETTLING, PROFILE_FAILOVER, PROFILE_OVER };
@@ -92,7 +92,7 @@ static void kill_leader(struct run *run) {
         run_submit(run, &kill);
 }
 
-/* A run in which a program has failed is kept, so it ends as its scenario will. */
+/* A run in which a program has failed is saved, so it must end as its scenario will. */
 static void finish(struct profiler *self, struct run *run) {
     const struct session *session = run_session(run);
     self->profile->uses_storage = self->triggers.has_stored;

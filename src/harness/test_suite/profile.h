@@ -1,4 +1,4 @@
-/* Gets to know a program before faults are aimed at it. */
+/* Measures a program's timing and capabilities before faults are injected. */
 #pragma once
 
 #include "harness/random_faults/fault_plan.h"
@@ -6,9 +6,9 @@
 #include "campaign/run.h"
 #include "core/trace/header.h"
 
-/* Returns the run in which that is done.  It always has the same seed. */
+/* Returns the header of the profiling run, which always has the same seed. */
 struct trace_header profile_header(const struct plan_options *options);
 
-/* Plays a first election and one failover. */
+/* Runs a first election and one failover, and fills in *out. */
 void profile_measure(const struct run_spec *spec, struct program_profile *out,
                      struct run_result *result);

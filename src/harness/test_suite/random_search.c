@@ -1,7 +1,8 @@
-/* Plays seeds round by round, and adds up those that pass.
+/* Runs seeds in rounds, and aggregates the passing runs.
  *
- * The seeds of a program reuse its processes.  If that turns out to be unsound, the search starts
- * over with new ones, in the same order. */
+ * The seeds of a program reuse its processes.  If that turns out to be unsound, the search restarts
+ * with new processes, in the same order.
+ */
 #include "harness/test_suite/random_search.h"
 
 #include <inttypes.h>
@@ -32,20 +33,20 @@
 
 enum {
     FIRST_SEEDS = 8,
-    ROUND_SEEDS = 120,              /* of the next round; each further one has twice as many */
+    ROUND_SEEDS = 120,              /* in the second round; doubles with each further round */
     ROUND_SEEDS_WITHOUT_MEMORY = 8, /* such runs are longer, and the scenarios wait for them */
     DOUBLINGS_MAX = 7,
-    SEEDS_PER_PERMANENT = 2, /* one run with lasting faults for so many others */
+    SEEDS_PER_PERMANENT = 2, /* transient-fault runs per permanent-fault run */
 };
 
-/* The own bytes of a run. */
+/* The private data of a run. */
 struct seed_run {
     struct fault_plan plan;
     struct trial trial;
     bool uses_pool;
 };
 
-/* ---- adding up ---- */
+/* ---- totals ---- */
 
 static void raise_total(struct results *results, enum test_total total, int64_t us) {
     results->total[total] = time_max(results->total[total], us);
@@ -68,7 +69,7 @@ static void count_run(struct results *results, const struct trial *trial,
     results_add_checked(results, &verdict->unchecked);
 }
 
-/* Takes back all that count_run() has added up for a program. */
+/* Resets the totals that count_run() has added for a program. */
 static void reset_totals(struct results *results) {
     static const enum test_total totals[] = {
         TOTAL_RANDOM_RUNS,        TOTAL_PERMANENT_FAULT_RUNS, TOTAL_FAULTS,
@@ -204,7 +205,7 @@ static void run_round(struct random_search *self, int round) {
     run_series(&self->permanent);
 }
 
-/* Returns the run that has failed, which is held, or NULL. */
+/* Returns the failed run, with a reference held, or NULL. */
 static struct campaign_run *run_pending_rounds(struct random_search *self) {
     while (self->rounds_done < self->rounds_target)
         run_round(self, self->rounds_done++);
@@ -214,7 +215,7 @@ static struct campaign_run *run_pending_rounds(struct random_search *self) {
     return failure;
 }
 
-/* Returns as failed_seed_report(). */
+/* Returns the result of failed_seed_report(). */
 static bool report_failure(struct random_search *self, const struct campaign_run *run) {
     const struct seed_run *data = run->private_data;
     if (!failed_seed_report(&(struct failed_seed){ self->request, self->reporter, run, &data->plan,
@@ -226,7 +227,7 @@ static bool report_failure(struct random_search *self, const struct campaign_run
     return true;
 }
 
-/* Tells a failure, unless reuse may have hidden an earlier one or has caused this one. */
+/* Reports a failure, unless process reuse may have hidden an earlier one or caused this one. */
 static void confirm_failure(struct random_search *self, const struct campaign_run *run) {
     if (((const struct seed_run *)run->private_data)->uses_pool) {
         pool_probe_idle(self->pool);
@@ -242,8 +243,8 @@ static uint64_t first_seed(const struct test_request *request) {
     return request->seeds.first + request->limits.shard.index - 1;
 }
 
-/* Plays all rounds again with new processes.  They may not get as far as `suspect`, a run that has
- * failed with reused ones, or NULL; so that still has its chance. */
+/* Repeats all rounds with new processes.  If they find no failure, tries `suspect`, a run that
+ * failed with reused processes, unless it is NULL. */
 static void start_over(struct random_search *self, const struct campaign_run *suspect) {
     self->reuses_processes = false;
     programs_end_determinism_check(first_seed(self->request));
@@ -268,14 +269,14 @@ bool random_search_run_round(struct random_search *self) {
     return !self->transient.is_over || !self->permanent.is_over;
 }
 
-/* ---- getting to know a program ---- */
+/* ---- profiling ---- */
 
 static void execute_profile(const struct campaign *campaign, struct campaign_run *run) {
     profile_measure(&run->spec, campaign->context, &run->result);
 }
 
-/* A program that breaks the protocol here would do so with every seed, and may take seconds for
- * it.  Any other mistake is left for the seeds to find. */
+/* Reports a protocol violation here, since it would recur with every seed and may take seconds.
+ * Other bugs are left to the seeds. */
 static void measure_profile(struct random_search *self, struct plan_options *options) {
     struct results *results = &self->reporter->results;
     const struct run_spec spec = { profile_header(options), .collects_details = true };
@@ -301,7 +302,7 @@ static void measure_profile(struct random_search *self, struct plan_options *opt
     campaign_run_release(run);
 }
 
-/* Notes the faults that would have to be claimed, and of which the program has said nothing. */
+/* Notes the opt-in faults that the program has neither claimed nor waived. */
 static void note_unclaimed(struct results *results, struct fault_tolerance survives) {
     const unsigned faults = fault_tolerance_exemptions(survives) & ~(unsigned)survives.waived;
     struct text note = text_local(RUN_LINE_BYTES);
@@ -412,7 +413,7 @@ static void note_obstacle(struct results *results, enum reuse_blocker obstacle) 
 }
 
 void random_search_end(struct random_search *self) {
-    /* If the time has run out in another search, this only counts the seeds that are left. */
+    /* If the time ran out in another search, this only counts the remaining seeds. */
     run_series(&self->transient);
     run_series(&self->permanent);
 

@@ -1,4 +1,5 @@
-/* Every correct election passes these scenarios, but for their extra demands and time limits. */
+/* Runs the built-in scenarios that every correct election passes, apart from their optional
+ * requirements and time limits. */
 #include "harness/test_suite/scenario_search.h"
 
 #include <stdlib.h>
@@ -26,9 +27,9 @@ static const char *const names[TEST_SCENARIO_COUNT] = {
     "flapping-node", "lossy-ring",         "everyone-restarts",
 };
 
-/* ---- fitting a scenario ---- */
+/* ---- adapting a scenario ---- */
 
-/* Lets an extra demand only take its time, and any other expectation wait for at least so long. */
+/* Replaces an optional requirement by a wait, and gives any other expectation at least limit_us. */
 static void relax(struct scenario_line *line, int64_t limit_us) {
     struct condition *condition = &line->statement.condition;
     if (line->statement.kind != STATEMENT_EXPECT)
@@ -44,7 +45,8 @@ static void relax(struct scenario_line *line, int64_t limit_us) {
     }
 }
 
-/* Takes waived faults out.  Returns false if none is left, or if an expectation may rest on one. */
+/* Removes waived faults.  Returns false if no fault is left, or if an expectation may depend on a
+ * removed one. */
 static bool remove_waived_faults(struct scenario *scenario, unsigned waived) {
     const unsigned probabilistic = SURVIVES(LOSS) | SURVIVES(DUPLICATE) | SURVIVES(REORDER);
     unsigned all = 0;
@@ -63,7 +65,8 @@ static bool remove_waived_faults(struct scenario *scenario, unsigned waived) {
     return (all & ~waived) != 0 && (all & waived & ~probabilistic) == 0;
 }
 
-/* Returns why the scenario does not suit the test, or else NULL and its header. */
+/* Adapts the scenario to the test and writes its header.  Returns NULL, or the reason why it does
+ * not apply. */
 static const char *adapt_scenario(const struct test_request *request, struct scenario *scenario,
                                   struct trace_header *out) {
     struct settings settings = *request->settings;
@@ -128,7 +131,7 @@ static void execute(const struct campaign *campaign, struct campaign_run *run) {
     if (self->skip_reason == NULL)
         run_execute(&run->spec, NULL, &run->result);
     else
-        run->result.has_started = true; /* or the campaign would give up */
+        run->result.has_started = true; /* otherwise the campaign would abort */
 }
 
 static void skip(struct results *results, const struct campaign_run *run, const char *reason) {
@@ -183,7 +186,7 @@ void scenario_search_end(const struct scenario_search *self) {
     struct results *results = &self->reporter->results;
     struct campaign campaign = self->campaign;
 
-    /* Beside endless seeds, the number of their runs decides whether the time was enough. */
+    /* With unlimited seeds, the number of random runs decides whether the time was sufficient. */
     if (campaign.remaining > 0 && !self->request->has_seeds &&
         test_has_search(self->request, SEARCH_RANDOM)) {
         results_add_lines(results, &results->notes, "some scenarios: the test ended before them");

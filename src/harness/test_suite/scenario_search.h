@@ -1,4 +1,4 @@
-/* The search that plays built-in scenarios.  Each gets an entry in the group SCENARIOS_GROUP. */
+/* The search that runs the built-in scenarios.  Each gets an entry in the group SCENARIOS_GROUP. */
 #pragma once
 
 #include <stdint.h>
@@ -10,18 +10,18 @@
 
 enum { TEST_SCENARIO_COUNT = 6 };
 
-/* Set the first two.  It must not move. */
+/* Set `request` and `reporter`, and zero the rest.  Do not copy or move it afterwards. */
 struct scenario_search {
     const struct test_request *request;
     struct reporter *reporter;
 
     struct campaign campaign;
-    struct scenario *scenario; /* owned while it is played */
+    struct scenario *scenario; /* owned while it runs */
     const char *skip_reason;   /* or NULL */
 };
 
-/* Plays those of the first `count` scenarios that are left. */
+/* Runs those of the first `count` scenarios that have not run yet. */
 void scenario_search_run(struct scenario_search *self, uint64_t count);
 
-/* Notes how far it has got. */
+/* Records the progress in the results. */
 void scenario_search_end(const struct scenario_search *self);

@@ -1,5 +1,5 @@
-/* Random faults on a real system or a service.  One campaign plays seeds until one fails, then
- * parts of that seed's schedule, and at last the smallest part several times. */
+/* Random faults on a real system or a service.  One campaign runs seeds until one fails, then
+ * subsets of that seed's schedule, and finally the smallest subset several times. */
 #include "harness/test_suite/search_clusters.h"
 
 #include <inttypes.h>
@@ -33,11 +33,11 @@
 enum {
     REPEATS = 5,
     TRIES_PER_SUBSET = 2, /* a run in real time does not always fail again */
-    PASSES_MIN = 4,       /* unless the seeds are given; so many open with the common faults */
+    PASSES_MIN = 4,       /* unless seeds are specified; this many start with the common faults */
     NOTES_BYTES = 8000,
 };
 
-/* The own bytes of a run. */
+/* The private data of a run. */
 struct cluster_run {
     enum { FOR_SEED, FOR_SHRINKING, FOR_REPEAT } purpose;
     struct item_set subset;
@@ -49,14 +49,14 @@ struct cluster_search {
     const struct test_request *request;
     struct reporter *reporter;
     struct schedule_generator generator;
-    struct scenario scenario; /* the last that was needed */
+    struct scenario scenario; /* scratch space */
 
-    /* These are held, and NULL until a seed has failed. */
+    /* These hold references, and are NULL until a seed has failed. */
     struct campaign_run *first_failure;
     struct campaign_run *best_failure; /* the worst run with the fewest faults */
 
     struct shrinker shrinker;
-    bool has_inconclusive_subset; /* it had no verdict, and might have failed */
+    bool has_inconclusive_subset; /* a subset had no verdict, and might have failed */
     int repeats_started, repeats_checked, recurrences;
     const char *other_failures; /* lines */
 };
@@ -79,7 +79,7 @@ static bool is_possible(struct cluster_search *self, const struct schedule *sche
            machine_probe_scenario(&self->scenario, &line, &error_info) == ERR_NONE;
 }
 
-/* Leaves on the menu what the subject and the machine can do. */
+/* Keeps only the faults that the subject and the machine support. */
 static void init_generator(struct cluster_search *self) {
     self->generator = schedule_generator_for(&self->request->spec.header);
     for (int index = 0; index < self->generator.count; index++) {
@@ -107,7 +107,7 @@ static void plan(const struct cluster_search *self, uint64_t seed, const struct 
     cluster_trial_prepare(schedule, header);
 }
 
-/* Chooses a part of the failed schedule.  Returns false if none is due. */
+/* Chooses a subset of the failed schedule.  Returns false if none is pending. */
 static bool choose_subset(struct cluster_search *self, struct cluster_run *data) {
     if (!self->request->should_shrink || !self->first_failure->result.has_started)
         return false;
@@ -164,7 +164,7 @@ static void execute(const struct campaign *campaign, struct campaign_run *run) {
 
 /* ---- entries ---- */
 
-/* The number of a line says nothing to somebody who has not written the scenario. */
+/* Omits line numbers, which mean nothing to a user who did not write the scenario. */
 static const char *reason_of(struct results *results, const struct campaign_run *run) {
     const bool is_late =
         run->result.cause == CAUSE_EXPECTATION ||
@@ -260,7 +260,7 @@ static void handle_failure(struct cluster_search *self, struct campaign_run *run
         .count = trial->schedule.count,
         .guess = { { schedule_last_episode(&trial->schedule) } },
         .tries = TRIES_PER_SUBSET,
-        .tries_empty = trial->has_reached_last_step, /* that is a fault itself */
+        .tries_empty = trial->has_reached_last_step, /* the last step is itself a fault */
     };
 
     self->first_failure = campaign_run_retain(run);
@@ -268,7 +268,7 @@ static void handle_failure(struct cluster_search *self, struct campaign_run *run
     shrinker_init(&self->shrinker, task);
 }
 
-/* Counts a run that has neither passed nor failed.  The first of each sort says why. */
+/* Counts an inconclusive run.  The first of each kind adds a note with the reason. */
 static void count_inconclusive(struct results *results, const struct campaign_run *run) {
     const struct run_result *result = &run->result;
     if (result->cause == CAUSE_UNEXECUTABLE) {
@@ -285,7 +285,7 @@ static void count_inconclusive(struct results *results, const struct campaign_ru
                                     verdict_reason(&result->verdict, NULL).data));
 }
 
-/* A run that passes has no entry, but what it has suffered is not to be hidden. */
+/* Counts the anomalies of a run, so that they are reported even if it passes. */
 static void count_anomalies(int64_t *total, const struct run_result *result) {
     const struct system_state *system = system_state(&result->details);
     total[TOTAL_CLUSTERS_REPEATING] += system->writes.repeated > 0;
@@ -343,7 +343,7 @@ static bool has_verdict(const struct run_result *result) {
            (result->verdict.exit == EXIT_PASS || result->verdict.exit == EXIT_VIOLATED);
 }
 
-/* Has a run failed as the one that was found, whether or not something worse has followed? */
+/* Returns true if a run has the same failure as `found`, even if something worse followed. */
 static bool has_same_failure(const struct run_result *result, const struct run_result *found) {
     if (!result->has_started || result->verdict.exit != EXIT_VIOLATED)
         return false;
@@ -357,7 +357,7 @@ static bool has_same_failure(const struct run_result *result, const struct run_r
     return result->property == found->property;
 }
 
-/* One fault can end in several ways, and the mild one must not hide the other. */
+/* One fault can have several outcomes, and a mild one must not hide a severe one. */
 static bool is_worse(const struct summary *summary, const struct summary *other) {
     if (summary->lost_writes != other->lost_writes)
         return summary->lost_writes > other->lost_writes;
@@ -387,7 +387,7 @@ static void handle_repeat(struct cluster_search *self, struct campaign_run *run)
         set_best_failure(self, run);
 }
 
-/* A repeat that was cut short does not count, since it could fail but not pass. */
+/* An interrupted repeat does not count, since it could only have failed. */
 static void handle_result(struct campaign *campaign, struct campaign_run *run) {
     struct cluster_search *self = campaign->context;
     const struct cluster_run *data = run->private_data;
@@ -446,7 +446,7 @@ void search_clusters(const struct test_request *request, struct reporter *report
     free(self);
 }
 
-/* ---- from the totals ---- */
+/* ---- reporting totals ---- */
 
 static void add_count(int64_t count, const char *description, struct text *out) {
     if (count > 0)

@@ -6,11 +6,12 @@
 #include "campaign/results.h"
 #include "core/base/text.h"
 
-/* Plays random faults until one fails, or the seeds or the time are used up. */
+/* Runs random fault schedules until one fails, or the seeds or the time are used up. */
 void search_clusters(const struct test_request *request, struct reporter *reporter);
 
-/* Writes what they have covered, in one line; nothing if there was no run. */
+/* Writes the coverage in one line, or nothing if there was no run. */
 void search_clusters_describe(const struct results *results, struct text *out);
 
-/* For results without a failure: returns EXIT_INCONCLUSIVE and writes why, or EXIT_PASS. */
+/* For results without a failure, returns EXIT_PASS, or writes the reason and returns
+ * EXIT_INCONCLUSIVE. */
 int search_clusters_conclude(const struct results *results, struct text *reason);

@@ -1,7 +1,9 @@
-/* The model checker as a campaign, in which each number of nodes has a position and an entry.
+/* The model checker as a campaign, with one position and one entry per cluster size.
  *
- * As the only search it explores each to its end.  Beside the others it takes turns, whose work is
- * counted in states and done by one thread, so that it finds the same on any machine. */
+ * As the only search, it explores each size completely.  Alongside the others it runs in rounds,
+ * which are limited by state count and use one thread, so that the result is the same on any
+ * machine.
+ */
 #include "harness/test_suite/search_model.h"
 
 #include <inttypes.h>
@@ -25,8 +27,8 @@
 
 enum { ROUND_STATES_MIN = 100000, ROUND_GROWTH = 4, ROUND_STATES_MAX = 25600000 };
 
-/* Most rules are needed only after certain faults.  If one is broken and the user has chosen no
- * faults, these are tried in turn; all at once would have too many states. */
+/* Most rules matter only after certain faults.  If a rule is broken and the user has chosen no
+ * faults, these bounds are tried one by one; together they would have too many states. */
 static const uint8_t faults_for_rules[][BOUND_COUNT] = {
     { [BOUND_KILLS] = 1 },
     { [BOUND_CUTS] = 1 },
@@ -74,7 +76,7 @@ static enum campaign_next next(struct campaign *campaign, struct campaign_run *r
     settings.engine = ENGINE_SIM;
     settings.specified |= SETTING_BIT(NODES) | SETTING_BIT(SEED) | SETTING_BIT(ENGINE);
 
-    /* The model's time is not that of the user's limits. */
+    /* The user's time limits do not apply to model time. */
     settings_unset(&settings, SETTING_RECOVER);
     settings_unset(&settings, SETTING_MAX_DOWNTIME);
 
@@ -149,7 +151,7 @@ static bool can_explore(const struct model_check *check) {
     return check->outcome != MODEL_CHECK_REJECTED && check->outcome != MODEL_CHECK_INCONCLUSIVE;
 }
 
-/* Without random faults, a pass takes all states of at least one number of nodes. */
+/* Without random faults, a pass requires a complete search of at least one cluster size. */
 static bool forbids_pass(const struct model_search *self, const struct model_check *check) {
     if (is_only_search(self->request))
         return check->outcome != MODEL_CHECK_PASSED;
@@ -204,7 +206,7 @@ static const char *repeat_command(const struct model_search *self,
     return results_command(results, &changes);
 }
 
-/* A later turn with as many nodes takes over the entry of the earlier one. */
+/* A later round with the same cluster size replaces the entry of the earlier one. */
 static void update_entry(const struct model_search *self, struct campaign_run *run) {
     const struct model_check *check = run->private_data;
     struct results *results = &self->reporter->results;
@@ -235,7 +237,7 @@ static void update_entry(const struct model_search *self, struct campaign_run *r
         save_create_folder(&self->reporter->save, results);
 }
 
-/* The next turn has more states if this one had too few, and otherwise more nodes. */
+/* The next round gets more states if this one hit its limit, and otherwise more nodes. */
 static void plan_next_round(const struct model_search *self, const struct model_check *check) {
     struct model_progress *progress = self->progress;
     if (check->stats.limit == LIMIT_STATES && !is_only_search(self->request) &&
@@ -258,7 +260,7 @@ static void handle_result(struct campaign *campaign, struct campaign_run *run) {
         return;
     }
 
-    /* A turn that the time has cut short may have got less far than the one before. */
+    /* A round that timed out may have covered less than the previous one. */
     if (check->outcome != MODEL_CHECK_STOPPED || is_only_search(self->request) ||
         check->stats.states > self->progress->states)
         update_entry(self, run);

@@ -1,7 +1,7 @@
-/* The order goes by what finds most for its time.  A few seeds show what the program is like.
- * One scenario follows at once, since its failure is the easiest to understand.  Random faults get
- * about two thirds of the time.  The model checker finds other mistakes than they do, and most of
- * those in its first seconds. */
+/* Interleaves the searches, ordered by bugs found per time.  A few seeds profile the program.  One
+ * scenario follows immediately, since its failure is the easiest to understand.  Random faults get
+ * about two thirds of the time.  The model checker finds different bugs, most of them in its first
+ * seconds. */
 #include "harness/test_suite/test.h"
 
 #include "harness/test_suite/random_search.h"
@@ -44,7 +44,7 @@ static void try_scenarios(struct tester *self, uint64_t count) {
         scenario_search_run(&self->scenarios, count);
 }
 
-/* These two return whether a further turn may be of use. */
+/* Returns true if another round may be useful, as does try_model(). */
 
 static bool try_seeds(struct tester *self) {
     return may_try(self, SEARCH_RANDOM) && has_time(self) && random_search_run_round(&self->random);
@@ -97,7 +97,7 @@ static void describe_subject(const struct trace_header *header, struct text *out
     phrases_add_broken_rules(header, out);
 }
 
-/* Says what a program would have to report for the properties that were not checked. */
+/* Names the field that a program must report for each unchecked property. */
 static void name_missing_fields(struct results *results) {
     static const char *const field[PROPERTY_COUNT] = {
         [PROPERTY_ELECTION_SAFETY] = "term",
@@ -114,7 +114,7 @@ static void name_missing_fields(struct results *results) {
     }
 }
 
-/* Notes what is under test, and what must have been checked for it to pass. */
+/* Records the subject, and the properties that must be checked for it to pass. */
 static void note_subject(const struct run_spec *spec, struct results *results) {
     const struct trace_header *header = &spec->header;
     struct text subject = text_local(COMMAND_LINE_BYTES);

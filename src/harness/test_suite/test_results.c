@@ -1,5 +1,5 @@
-/* A failure is told with its story.  A pass is worth only as much as its coverage, so it is told
- * with what was covered, and with the way to close each gap. */
+/* Formats the results of `test`: a failure with its incident summary, and a pass with its coverage
+ * and the way to close each gap. */
 #include "harness/test_suite/test_results.h"
 
 #include "harness/random_faults/sometimes.h"
@@ -42,7 +42,7 @@ static void add_count(struct text *out, int64_t count, const char *noun) {
     text_addf(out, "%s %s%s", short_count((uint64_t)count).data, noun, plural((uint64_t)count));
 }
 
-/* ---- what each search has covered ---- */
+/* ---- coverage ---- */
 
 static void describe_scenarios(const struct results *results, struct text *out) {
     for (size_t i = 0; i < results->count; i++) {
@@ -87,7 +87,7 @@ static const struct search_reporter {
     [SEARCH_MODEL] = { MODEL_GROUP, search_model_describe },
 };
 
-/* Writes lines with the worst numbers of the simulated runs, and what none of them has seen. */
+/* Writes the worst metrics of the simulated runs, and the situations that none of them reached. */
 static void describe_details(const struct results *results, struct text *out) {
     const int64_t *total = results->total;
     if (total[TOTAL_RANDOM_RUNS] == 0)
@@ -124,7 +124,7 @@ void test_results_add_random(struct results *results) {
     entry->details = results_copy(results, details.data);
 }
 
-/* ---- the conclusion: each of these returns true after writing why the test cannot pass ---- */
+/* ---- conclusion: each check returns true after writing why the test cannot pass ---- */
 
 static int64_t unchecked_bits(const struct results *results) {
     int64_t bits = 0;
@@ -209,9 +209,9 @@ static int conclude(const struct results *results, struct text *reason) {
     return EXIT_PASS;
 }
 
-/* ---- what was not covered ---- */
+/* ---- coverage gaps ---- */
 
-/* Adds "A, B: why" to the lines for each reason, in the order of their first uses. */
+/* Appends a line "A, B: reason" for each distinct reason, in order of first use. */
 static void describe_gaps(const char *const name[], const char *const reasons[], int count,
                           struct text *lines) {
     for (int first = 0; first < count; first++) {
@@ -285,7 +285,7 @@ static void add_coverage(const struct results *results, enum audience audience,
     }
     add_list(out, "Covered", covered.data);
 
-    /* If nothing has run, only what was left out on purpose is worth a line. */
+    /* If nothing has run, list only what was skipped on purpose. */
     const bool has_run = covered.length > 0 || find_worst(results) != NULL;
     struct text gaps = text_local(2 * DESCRIPTION_BYTES);
     describe_waived(results, &gaps);
@@ -313,7 +313,7 @@ static void add_failure_report(const struct results *results, const struct entry
     }
 }
 
-/* Each shard may have found a failure.  The first is told in full. */
+/* Each shard may have found a failure.  The first is reported in full. */
 static void add_failures(const struct results *results, const struct entry *first,
                          enum audience audience, struct document *out) {
     if (audience == FOR_REPORT)

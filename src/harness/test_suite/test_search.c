@@ -1,4 +1,4 @@
-/* Small things that several searches need. */
+/* Functions shared by the searches of `test`. */
 #include "harness/test_suite/test_search.h"
 
 #include <inttypes.h>

@@ -1,6 +1,6 @@
-/* Commands are given when a scenario would give them, so that `run` sees the same in the scenario
- * that is saved of a plan.  They come from harness/random_faults/nemesis.h, or from a plan that is
- * `is_recorded`: one that lists the commands of an earlier run. */
+/* Injects the commands of the nemesis (harness/random_faults/nemesis.h) or of a recorded plan.
+ * They are issued exactly when a scenario would issue them, so that `run` reproduces the saved
+ * scenario. */
 #include "harness/test_suite/trial.h"
 
 #include <inttypes.h>
@@ -29,20 +29,20 @@ enum { STATEMENT_BYTES = 600 };
 struct injector {
     struct trial *trial;
     struct event_sink *sink;
-    struct run *run; /* NULL until it is first steered */
+    struct run *run; /* NULL until the first poll */
     const struct session *session;
     struct sometimes sometimes;
 
     struct nemesis nemesis;
     bool is_nemesis_active;
-    struct fault_plan plan; /* the commands that are known ahead: all, or the cures of the aim's */
-    uint16_t next;          /* of those */
-    struct node_set crash_pending; /* these will die in the middle of an answer */
-    struct node_set pause_pending; /* these will pause before a write */
+    struct fault_plan plan; /* the commands known in advance: all, or only the final repairs */
+    uint16_t next;          /* index into plan.fault */
+    struct node_set crash_pending; /* will crash during their next response */
+    struct node_set pause_pending; /* will pause before a write */
     struct node_set bad_disks;
 };
 
-/* ---- following the run ---- */
+/* ---- observing the run ---- */
 
 static void before_event(void *context, const struct run *run, const struct event *event) {
     struct injector *self = context;
@@ -79,9 +79,9 @@ static void after_event(void *context, struct run *run, const struct event *even
         nemesis_on_event(&self->nemesis, event);
 }
 
-/* ---- steering it ---- */
+/* ---- injecting ---- */
 
-/* Gives one command, unless the trial has failed, and keeps track of what the state does not. */
+/* Submits a command unless the trial has failed, and tracks the effects that the state does not. */
 static void submit(struct injector *self, const struct command *command) {
     if (self->trial->has_failed)
         return;
@@ -102,7 +102,8 @@ static void submit(struct injector *self, const struct command *command) {
     run_submit(self->run, command);
 }
 
-/* Gives the aimed commands that are due.  Once they are over, the plan gets its times and cures. */
+/* Submits the nemesis's due commands.  When its faults end, completes the plan with its times and
+ * final repairs. */
 static void invoke_nemesis(struct injector *self) {
     struct command_batch batch;
     nemesis_invoke(&self->nemesis, self->session->now_us, &batch);
@@ -121,7 +122,7 @@ static void invoke_nemesis(struct injector *self) {
     plan_add_final_repairs(&self->plan);
 }
 
-/* Would a cure change anything?  It also calls off a death or a pause that is still to come. */
+/* Returns true if a repair would change anything, including cancelling a pending crash or pause. */
 static bool is_needed(const struct injector *self, const struct command *repair) {
     if (repair->kind == COMMAND_DISK)
         return !set_is_empty(self->bad_disks);
@@ -130,7 +131,7 @@ static bool is_needed(const struct injector *self, const struct command *repair)
            !state_reflects(&self->session->monitor.state, repair);
 }
 
-/* Gives the commands that are due.  Returns when the next one is, or TIME_NEVER. */
+/* Submits the commands that are due.  Returns the time of the next one, or TIME_NEVER. */
 static int64_t inject(struct injector *self) {
     const struct fault_plan *plan = &self->plan;
     if (self->is_nemesis_active) {
@@ -151,8 +152,9 @@ static int64_t inject(struct injector *self) {
     return self->next < plan->count ? plan->fault[self->next].at_us : TIME_NEVER;
 }
 
-/* After the last fault, runs on until some node leads, and notes how long that took.  If one is
- * due, the run lasts until just past the bound for that, so that the monitor sees it missed. */
+/* After the last fault, continues until some node leads, and records how long that took.  If a
+ * leader is required, the run lasts until just past the deadline, so that the monitor detects a
+ * miss. */
 static void await_leader(struct injector *self) {
     const struct session *session = self->session;
     const struct state *state = &session->monitor.state;
@@ -184,7 +186,7 @@ static int64_t on_poll(void *context, struct run *run) {
     const int64_t now_us = self->session->now_us;
     const int64_t next_us = self->trial->has_failed ? TIME_NEVER : inject(self);
 
-    /* A plan that is being shrunk need not wait for what is still open at its end. */
+    /* While shrinking, do not wait for checks that are still pending at the end of the plan. */
     if (self->trial->has_failed || (plan->is_recorded && now_us > plan->end_us))
         run_end(run);
 
@@ -196,7 +198,7 @@ static int64_t on_poll(void *context, struct run *run) {
 
 /* ---- the trial ---- */
 
-/* Leaves out the unused faults, which are most of a plan's size. */
+/* Skips the unused entries, which are most of a plan's size. */
 static void copy_plan(struct fault_plan *destination, const struct fault_plan *from) {
     memcpy(destination, from,
            offsetof(struct fault_plan, fault) + from->count * sizeof from->fault[0]);
@@ -207,7 +209,7 @@ _Static_assert(sizeof(struct fault_plan) ==
 
 void trial_execute(struct trial *self, const struct fault_plan *plan, const struct run_spec *spec,
                    struct event_sink *sink, struct run_result *result) {
-    /* A compound literal would be built on the stack, of which a thread has little. */
+    /* A compound literal would be built on the thread's small stack. */
     memset(self, 0, sizeof *self);
     self->recovered_us = -1;
     copy_plan(&self->recorded, plan);
@@ -235,7 +237,7 @@ void trial_execute(struct trial *self, const struct fault_plan *plan, const stru
     self->reached_faults = injector->nemesis.reached_faults;
     free(injector);
 
-    /* Its commands are to be played as far as the violation, wherever the faults would end. */
+    /* The recorded plan must run up to the violation, regardless of when the faults would end. */
     if (self->has_failed && !plan->is_recorded) {
         self->recorded.end_us = self->violation.t_us + 1;
         self->recorded.faults_end_us =

@@ -1,4 +1,4 @@
-/* Makes a plan of each part that the shrinker proposes, and plays it. */
+/* Builds and executes a plan for each subset that the shrinker proposes. */
 #include "harness/test_suite/trial_shrink.h"
 
 #include <stdlib.h>
@@ -11,7 +11,7 @@
 #include "core/trace/event.h"
 #include "runtime/session/setup.h"
 
-/* Aimed faults get so many runs, since without some of them the race to be won is another. */
+/* Attempts per subset of scheduled faults, since removing faults changes the timing of races. */
 enum { VARIATIONS = 3 };
 
 _Static_assert((int)FAULTS_MAX <= (int)ITEMS_MAX, "each command is an item");
@@ -21,14 +21,14 @@ struct shrink_state {
     int starts_left;
 
     struct fault_plan *best;
-    struct trial *failure; /* of that plan */
+    struct trial *failure; /* of `best` */
 
     struct fault_plan original, attempt;
-    struct trial trial; /* of the attempt */
+    struct trial trial; /* of `attempt` */
     struct run_result result;
 };
 
-/* ---- each of these keeps a part of `count` items, or returns false if it cannot ---- */
+/* ---- each of these keeps a subset of `count` items, or returns false if it cannot ---- */
 
 typedef bool keep_items(struct fault_plan *plan, struct item_set subset, int count);
 
@@ -49,7 +49,8 @@ static bool keep_scheduled_faults(struct fault_plan *plan, struct item_set subse
     return true;
 }
 
-/* The last command is the first item.  The cures stay: without them no leader would be due. */
+/* The last command is the first item.  The final repairs stay, since without them no leader would
+ * be required. */
 static bool keep_commands(struct fault_plan *plan, struct item_set subset, int count) {
     uint16_t kept = 0;
     for (int i = 0; i < plan->count; i++) {
@@ -61,7 +62,7 @@ static bool keep_commands(struct fault_plan *plan, struct item_set subset, int c
     return true;
 }
 
-/* ---- playing ---- */
+/* ---- executing ---- */
 
 static bool can_continue(const struct shrink_state *self) {
     return self->starts_left > 0 && self->result.err == ERR_NONE && !run_must_stop(self->spec);
@@ -76,8 +77,8 @@ static bool has_same_failure(const struct shrink_state *self) {
     if (!trial->has_failed || trial->violation.property != failure->violation.property)
         return false;
 
-    /* To miss a leader amid the faults is another claim than to miss one after the cures, and one
-     * that is false of a program in which not every node votes. */
+    /* A missing leader during the faults is a different failure from one after the repairs, and is
+     * legitimate for a program in which not every node votes. */
     if (self->best->programs != NULL && failure->violation.property == PROPERTY_RECOVERY &&
         fails_after_repairs(failure) && !fails_after_repairs(trial))
         return false;
@@ -140,7 +141,7 @@ int trial_shrink(struct trial *trial, struct fault_plan *plan, const struct run_
         if (plan->config.nodes < nodes)
             shrink(self, keep_commands, plan_count_faults(plan));
     } else {
-        /* Another size draws other schedules, so it is settled first. */
+        /* A different cluster size generates different schedules, so shrink the size first. */
         shrink(self, keep_nodes, nodes);
         shrink(self, keep_scheduled_faults, trial->reached_faults);
     }

@@ -5,11 +5,13 @@
 #include "harness/test_suite/trial.h"
 #include "campaign/run.h"
 
-/* Leaves out nodes and faults of a plan that has failed in this trial, as long as it breaks the
- * same property, and replaces both.  It ends by run_must_stop(), or once it has started about
- * `max_node_starts` nodes.  Returns how many it has.  An error, which it prints, ends it too.
+/* Removes nodes and faults from a failed plan while it still violates the same property, and
+ * replaces *plan and *trial.  Stops on run_must_stop(), on an error, which it prints, or after
+ * about max_node_starts node starts.  Returns the number of node starts.
  *
- * It is best done twice.  Faults that are still to be aimed meet their moments even when earlier
- * ones are left out.  Of a plan that is `is_recorded`, single commands can go. */
+ * Call it twice, first on the generated plan and then on the recorded one.  Scheduled faults still
+ * hit their triggers when earlier ones are removed; a recorded plan allows removing single
+ * commands.
+ */
 int trial_shrink(struct trial *trial, struct fault_plan *plan, const struct run_spec *spec,
                  int max_node_starts);

@@ -1,5 +1,5 @@
-/* Reads what is left of the machine.  Both versions of cgroups are understood, and the tightest
- * limit of our own group and those above it counts. */
+/* Reads the available resources from kernel files.  Supports cgroup v1 and v2, and applies the
+ * tightest limit of this process's cgroup and its ancestors. */
 #include "harness/worker_pool/machine.h"
 
 #include <stdbool.h>
@@ -32,13 +32,12 @@ static void limit_cores(struct machine *self, int64_t quota_us, int64_t period_u
         self->quota_cores = (double)quota_us / (double)period_us;
 }
 
-/* What differs between the versions: the names of three files, and how the keys of another begin.
- */
+/* The file names and the key prefix in memory.stat, which differ between cgroup versions. */
 struct memory_files {
     const char *limit, *usage, *kills, *stat_prefix;
 };
 
-/* Cached files count as used, but the kernel gives them up when memory is needed. */
+/* The page cache counts as used, but is reclaimable. */
 static void limit_memory(struct machine *self, const char *group, struct memory_files files) {
     const int64_t limit_bytes = read_number(group, files.limit, "");
     if (limit_bytes < 0 || limit_bytes > MACHINE_UNLIMITED / 2)
@@ -51,7 +50,7 @@ static void limit_memory(struct machine *self, const char *group, struct memory_
     if (free_bytes < self->free_memory_bytes)
         self->free_memory_bytes = free_bytes > 0 ? free_bytes : 0;
 
-    /* The groups further up also count the kills of other people's jobs. */
+    /* Ancestor groups also count the kills of other jobs. */
     if (self->oom_kills < 0)
         self->oom_kills = read_number(group, files.kills, "oom_kill ");
 }
@@ -68,7 +67,8 @@ static void read_group(struct machine *self, const char *group) {
                                         "memory.oom_control", "total_" });
 }
 
-/* Reads the cgroup that follows `key` in the list of ours, and those above it, up to `root`. */
+/* Reads the cgroup that follows `key` in `list` (/proc/self/cgroup), and its ancestors up to
+ * `root`. */
 static void read_groups(struct machine *self, const char *list, const char *key, const char *root) {
     const char *group = strstr(list, key);
     if (group == NULL)

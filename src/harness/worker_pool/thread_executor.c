@@ -1,4 +1,4 @@
-/* Threads take jobs from one queue, and put them into another when they have ended. */
+/* A thread pool with one queue of waiting jobs and one of finished jobs. */
 #include "harness/worker_pool/thread_executor.h"
 
 #include <errno.h>
@@ -14,7 +14,8 @@
 #include "core/base/require.h"
 #include "runtime/threads/sys.h"
 
-/* Results are taken in order, so one long run must not leave the other threads without work. */
+/* Results are consumed in order, so queue enough jobs that one long run does not idle the other
+ * threads. */
 enum { JOBS_PER_THREAD = 16 };
 
 struct thread_pool {

@@ -1,7 +1,8 @@
-/* Both sides of a worker.
+/* The parent and child sides of a worker process.
  *
- * A worker has a launcher of its own (program/launcher.h), whose guard removes the cluster and its
- * folder however the worker ends.  And the kernel kills a worker whose parent has gone. */
+ * A worker has its own launcher (program/launcher.h), whose guard removes the cluster and its
+ * folder however the worker exits.  The kernel kills a worker whose parent has exited.
+ */
 #include "harness/worker_pool/worker.h"
 
 #include <errno.h>
@@ -34,12 +35,12 @@
 #include <sys/prctl.h>
 #endif
 
-#define STOP_US (20 * US_PER_S) /* longer than io/interrupt.h gives it after a signal */
+#define STOP_US (20 * US_PER_S) /* longer than the grace period in io/interrupt.h */
 
 struct worker_page {
     const char *_Atomic phase; /* a literal, which has the same address in both processes */
     atomic_bool is_urgent;
-    char wait[WAITING_BYTES]; /* only shown, so a torn reading does no harm */
+    char wait[WAITING_BYTES]; /* only displayed, so a torn read is harmless */
 
     /* These are read when the worker has ended. */
     pid_t guard; /* of its launcher, until that is closed */
@@ -62,7 +63,8 @@ static void show_wait(const char *description, bool is_urgent) {
     shared_page->is_urgent = is_urgent;
 }
 
-/* Our copy of the job has the same address as the parent's, so its pointers hold there, too. */
+/* The child's copy of the job has the same address as the parent's, so its pointers are valid in
+ * both. */
 static void execute_job(struct job *job) {
     job->run.spec.on_phase = set_phase;
     job_execute(job);
@@ -81,13 +83,13 @@ static _Noreturn void worker_main(const struct worker *self, struct job *job, pi
         dup2(fileno(self->file[WORKER_ERRORS]), STDERR_FILENO) < 0)
         _exit(EXIT_ENVIRONMENT);
 
-    (void)setsid(); /* Ctrl-C goes to the parent alone, which then stops us */
+    (void)setsid(); /* Ctrl-C goes only to the parent, which then stops the worker */
 
     shared_page = self->page;
     waiting_redirect(show_wait);
     cpu_meter_expect_neighbours();
 
-    /* If this fails, it fails again for the job, which tells why. */
+    /* If this fails, it fails again in the job, which reports the error. */
     struct err_info info;
     launcher_disown(&programs_launcher);
     if (programs_open(&info) == ERR_NONE)
@@ -128,7 +130,7 @@ enum err worker_start(struct worker *self, struct job *job, struct err_info *inf
 
     waiting_stop_thread();
 
-    /* The worker would write what is buffered a second time. */
+    /* Otherwise the child would write the buffered output again. */
     (void)fflush(stdout);
     const pid_t parent = getpid(), pid = fork();
     if (pid < 0)
@@ -184,7 +186,7 @@ bool worker_has_ended(struct worker *self) {
     if (must_wait_for(self, self->pid, &self->status))
         return false;
 
-    /* The guard of a worker that has died is now our child, and cleans up. */
+    /* The guard of a dead worker is reparented to this process, and cleans up. */
     self->pid = 0;
     if (self->kill_us == 0)
         self->kill_us = clock_now_us();

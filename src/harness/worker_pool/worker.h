@@ -12,35 +12,36 @@
 
 enum worker_file { WORKER_OUTPUT, WORKER_ERRORS, WORKER_FILES };
 
-/* It begins as zeroes. */
+/* Initialize to zero. */
 struct worker {
-    pid_t pid;       /* 0: it does not run */
-    int status;      /* of waitpid(), once it has ended */
-    int64_t kill_us; /* when it is killed after worker_stop(), or ended by itself; else 0 */
-    struct worker_page *page; /* owned: the memory that it shares with us */
+    pid_t pid;       /* 0: not running */
+    int status;      /* from waitpid(), once it has exited */
+    int64_t kill_us; /* time of the SIGKILL after worker_stop(), or of its own exit; else 0 */
+    struct worker_page *page; /* owned: shared memory */
     size_t page_bytes;
-    FILE *file[WORKER_FILES]; /* owned; they are in memory, so that a full disk loses nothing */
-    char *text[WORKER_FILES]; /* owned, or NULL: what was in them when it ended */
+    FILE *file[WORKER_FILES]; /* owned; in memory, so that a full disk loses no output */
+    char *text[WORKER_FILES]; /* owned, or NULL: the files' contents at exit */
 };
 
-/* Forks it.  Call worker_free() in any case.  Errors: ERR_NO_MEMORY, ERR_NO_FD, ERR_NO_THREAD. */
+/* Forks the worker.  Call worker_free() even after an error.  Errors: ERR_NO_MEMORY, ERR_NO_FD,
+ * ERR_NO_THREAD. */
 enum err worker_start(struct worker *self, struct job *job, struct err_info *info);
-/* Asks it to take its cluster down and to end. */
+/* Asks the worker to tear down its cluster and exit. */
 void worker_stop(struct worker *self);
-/* Has it ended, with all that it had started?  This does not wait for one that runs. */
+/* Returns true if the worker and all its child processes have exited.  Does not block. */
 bool worker_has_ended(struct worker *self);
-/* Frees one that does not run, with any scratch files that were not delivered, and leaves zeroes.
- */
+/* Frees and zeroes a worker that is not running, and removes any undelivered scratch files. */
 void worker_free(struct worker *self);
 
-/* Returns the latest phase of its run (see run_spec.on_phase), or NULL while the cluster starts. */
+/* Returns the current phase of the run (see run_spec.on_phase), or NULL while the cluster
+ * starts. */
 const char *worker_phase(const struct worker *self);
-/* Adds what completes "waiting for ...", if anything.  Returns whether that is urgent. */
+/* Appends what the worker is waiting for, if anything.  Returns true if the wait is urgent. */
 bool worker_describe_wait(const struct worker *self, struct text *out);
 
-/* The rest is for one that does not run. */
+/* The remaining functions require that the worker is not running. */
 
-/* Says how one without a result has ended. */
+/* Describes how a worker exited without a result. */
 void worker_describe_exit(const struct worker *self, struct text *out);
-/* Gives the job what it has printed, and the run if it has played that. */
+/* Transfers the worker's output to `job`, and also the run if it was completed. */
 void worker_deliver(struct worker *self, struct job *job);

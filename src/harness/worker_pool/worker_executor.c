@@ -1,7 +1,8 @@
-/* Runs each job once, in a worker.
+/* Runs each job in its own worker process.
  *
- * All jobs are in one list, in the order in which they start.  Each step of the pool collects a
- * worker that has ended, or starts at most one. */
+ * All jobs are in one list, in start order.  Each step of the pool collects one exited worker or
+ * starts at most one.
+ */
 #include "harness/worker_pool/worker_executor.h"
 
 #include <stdlib.h>
@@ -22,13 +23,13 @@
 #include "systems/subject/trace/setup.h"
 
 #define STEP_NS (100 * NS_PER_MS)
-#define START_BURST_US (5 * US_PER_S) /* after this, a cluster that still starts mostly waits */
+#define START_BURST_US (5 * US_PER_S) /* after this, a starting cluster uses little CPU */
 #define MEMORY_FLOOR_BYTES (32 * MIB_BYTES)
 #define DISK_FLOOR_BYTES (4 * MIB_BYTES)
 enum {
     CORES_PER_START = 2,  /* the nodes of a cluster load their programs at the same time */
     JOBS_AHEAD_MAX = 512, /* each takes memory */
-    NAME_COLUMNS = 22,    /* in the progress */
+    NAME_COLUMNS = 22,    /* in the progress display */
 };
 
 struct pool_entry {
@@ -44,7 +45,7 @@ struct cluster_pool {
     int jobs;                   /* --jobs, or 0 */
     struct machine machine;     /* before the first job */
     bool is_interrupted;        /* by the campaign */
-    enum err err;               /* why no job can run any more */
+    enum err err;               /* fatal error: no more jobs can run */
     struct err_info info;
 };
 
@@ -143,7 +144,7 @@ static bool can_start(const struct cluster_pool *self, const struct job *job) {
     return count_workers(self) == 0 || machine_has_capacity(&self->machine, total);
 }
 
-/* If the system refuses another worker, the job waits for those that are running. */
+/* If the fork fails, the job waits for the running workers. */
 static void start(struct cluster_pool *self, struct pool_entry *entry) {
     const enum err err = worker_start(&entry->worker, entry->job, &self->info);
     if (err != ERR_NONE) {
@@ -184,7 +185,7 @@ static void check_resources(struct cluster_pool *self) {
         stop_workers(self);
 }
 
-/* Makes the pool's error, or else the death of its worker, the result of a job. */
+/* Sets the job's result to the pool's error, or else to the death of its worker. */
 static void set_error(const struct cluster_pool *self, const struct pool_entry *entry) {
     struct job *job = entry->job;
     job->has_result = true;

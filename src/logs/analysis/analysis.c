@@ -1,4 +1,4 @@
-/* The order of the steps from facts to findings. */
+/* Runs the steps of the log analysis in order (see findings.h). */
 #include "logs/analysis/analysis.h"
 
 #include <stdlib.h>

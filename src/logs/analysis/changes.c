@@ -1,4 +1,5 @@
-/* A line that repeats what its process has said since its last change is only counted. */
+/* Builds the timeline.  A line that repeats an earlier change of the same process only increments
+ * its count. */
 #include "logs/analysis/changes.h"
 
 #include <stdlib.h>
@@ -8,9 +9,9 @@
 
 enum { ACTIVE_CHANGES_MAX = 8 };
 
-/* The statements of one process that no later line has contradicted, the oldest first. */
+/* The changes of one process that no later line has superseded, oldest first. */
 struct active_changes {
-    size_t changes[ACTIVE_CHANGES_MAX]; /* indexes */
+    size_t changes[ACTIVE_CHANGES_MAX];
     int count;
 };
 
@@ -25,7 +26,7 @@ static bool is_repetition(const struct change *change, const struct log_entry *e
         (entry_means(entry, MEANS_KNOWN_LEADER | MEANS(LOST)) && !is_same_peer))
         return false;
 
-    /* A node that campaigns in vain counts up its term. */
+    /* A candidate's term is ignored, because it rises with every failed election. */
     if (entry_means(entry, MEANS_LEADING | MEANS_KNOWN_LEADER) && first->term != entry->term)
         return false;
     return !entry_means(entry, MEANS_EVENT) || entry_is_same_event(first, entry);

@@ -1,7 +1,7 @@
-/* The timeline of role changes, starts and stops. */
+/* Builds the timeline of role changes, starts and stops. */
 #pragma once
 
 #include "logs/analysis/findings.h"
 
-/* Lists the changes in the chosen election.  Call it after leadership_find(). */
+/* Fills analysis->changes for the selected election.  Call after leadership_find(). */
 void changes_find(struct analysis *analysis);

@@ -1,32 +1,31 @@
-/* A message is sent before it arrives, whatever two clocks say (Lamport, 1978).  So each message
- * whose two ends are logged bounds the difference of two clocks on one side.  A clock is corrected
- * only if it breaks such a bound. */
+/* Estimates clock offsets from logged messages.  A message is sent before it is received (Lamport,
+ * 1978), so each message logged by both sender and receiver gives a one-sided bound on their clock
+ * offset.  A clock is corrected only if it violates such a bound. */
 #include "logs/analysis/clocks.h"
 
 #include <stdlib.h>
 
 #include "logs/read/list.h"
 
-/* A message may leave this long before the line about it is stamped. */
+/* A message may be sent this long before the timestamp of its log line. */
 #define LOGGING_DELAY_US (100 * US_PER_MS)
-/* No two clocks differ by more, even in different time zones. */
+/* Maximum offset between two clocks, including time zone differences. */
 #define OFFSET_MAX_US (26 * HOUR_US)
 
 enum {
-    SENDS_MAX = 256, /* with one name and term, among which that of an arrival is sought */
+    SENDS_MAX = 256, /* sends with the same name and term that are searched for each receive */
     INTERVAL_UNCERTAINTY_RATIO =
-        4, /* an interval is given if it is so many times longer than its doubt */
+        4, /* an interval is reported only if it is this many times its uncertainty */
 };
 
-/* The sending or the arrival of a message. */
 struct message_event {
     const struct log_entry *entry;
     const char *name;
     bool is_receive;
 };
 
-/* The receiver's clock is at most this far ahead of the sender's.  Without `sent`, there is none.
- */
+/* Upper bound on how far the receiver's clock is ahead of the sender's.  If `sent` is NULL, no
+ * bound is known. */
 struct bound {
     const struct log_entry *sent, *received;
     int64_t max_us;
@@ -39,7 +38,7 @@ struct aligner {
     bool is_aligned[LOG_CLOCKS_MAX];
 };
 
-/* Gives each node a clock, and another wherever its stamps have run backwards. */
+/* Assigns a clock to each node, and a new clock wherever the node's timestamps jump backwards. */
 static void assign_clocks(struct analysis *self) {
     const struct log_entry *previous[LOG_NODES_MAX] = { NULL };
     for (uint8_t node = 0; node < self->node_count; node++)
@@ -86,7 +85,7 @@ static bool collect_message_events(struct aligner *self) {
     return true;
 }
 
-/* Two ends can be of one message if this returns 0. */
+/* Returns 0 if both events can belong to the same message. */
 static int compare_topic(const struct message_event *a, const struct message_event *b) {
     int order = compare(a->entry->term, b->entry->term);
     if (order == 0)
@@ -96,7 +95,7 @@ static int compare_topic(const struct message_event *a, const struct message_eve
     return order != 0 ? order : strcmp(a->entry->group, b->entry->group);
 }
 
-/* Within a topic the sendings come first, in the order of their logs. */
+/* Within a topic, sends come first, in log order. */
 static int by_topic(const void *left, const void *right) {
     const struct message_event *a = left, *b = right;
     int order = compare_topic(a, b);
@@ -105,8 +104,8 @@ static int by_topic(const void *left, const void *right) {
     return order != 0 ? order : compare(a->entry - b->entry, 0);
 }
 
-/* Returns the first sending of its topic that fits an arrival, or NULL.  If the arrival names no
- * sender, only one node may have sent such a message. */
+/* Returns the first send in `topic` that matches `arrival`, or NULL.  Also returns NULL if several
+ * nodes could be the sender. */
 static const struct log_entry *find_send(const struct message_event *topic,
                                          const struct log_entry *arrival) {
     const bool names_sender = arrival->fact->names.who[0] != '\0';
@@ -149,10 +148,11 @@ static void find_bounds(struct aligner *self) {
 
 /* ---- offsets --------------------------------------------------------------------------------- */
 
-/* How far a clock can be ahead of the common one, by its messages with the clocks placed so far. */
+/* The possible offsets of a clock from the common clock, given its messages with the clocks aligned
+ * so far. */
 struct offset_range {
     int64_t min_us, max_us;
-    const struct bound *lower, *upper; /* NULL: it is open on that side */
+    const struct bound *lower, *upper; /* NULL: unbounded on that side */
 };
 
 static struct offset_range range_of(const struct aligner *self, uint8_t clock) {
@@ -178,8 +178,8 @@ static struct offset_range range_of(const struct aligner *self, uint8_t clock) {
     return offset_range;
 }
 
-/* Leaves the clock as it is if its messages allow that.  Else it moves it to the middle of a narrow
- * leeway, or to the nearer end of a wide one. */
+/* Sets the offset of a clock: 0 if the messages allow it, otherwise the middle of a narrow range or
+ * the nearer end of a wide range. */
 static void align_clock(struct aligner *self, uint8_t index) {
     struct log_clock *clocks = self->analysis->clocks, *clock = &clocks[index];
     const struct offset_range offset_range = range_of(self, index);
@@ -205,7 +205,7 @@ static void align_clock(struct aligner *self, uint8_t index) {
                                              clocks[offset_range.upper->sent->clock].error_us));
 }
 
-/* The first clock that has exchanged messages both ways, or else the first of all. */
+/* Returns the first clock that has exchanged messages in both directions, or else clock 0. */
 static uint8_t choose_common_clock(const struct aligner *self) {
     for (uint8_t a = 0; a < self->analysis->clock_count; a++) {
         for (uint8_t b = 0; b < self->analysis->clock_count; b++) {
@@ -217,7 +217,7 @@ static uint8_t choose_common_clock(const struct aligner *self) {
     return 0;
 }
 
-/* Places one clock after the other, always that with the least leeway. */
+/* Aligns the clocks one by one, always taking the one with the narrowest offset range next. */
 static void align_all_clocks(struct aligner *self) {
     struct analysis *analysis = self->analysis;
     analysis->common_clock = choose_common_clock(self);
@@ -240,7 +240,7 @@ static void align_all_clocks(struct aligner *self) {
     }
 }
 
-/* ---- the common order ------------------------------------------------------------------------ */
+/* ---- merged order ---- */
 
 static int by_order(const void *left, const void *right) {
     const struct log_entry *a = left, *b = right;
@@ -291,12 +291,12 @@ void clocks_merge(struct analysis *analysis) {
     sort_entries(analysis);
 }
 
-/* The error of the difference of two clocks; TIME_NEVER if no messages compare them. */
+/* Returns the error bound of the offset between two clocks, or TIME_NEVER if no messages bound
+ * it. */
 static int64_t error_between_us(const struct analysis *self, uint8_t a, uint8_t b) {
     return a == b ? 0 : time_plus(self->clocks[a].error_us, self->clocks[b].error_us);
 }
 
-/* How far two clocks are known to be in doubt. */
 static int64_t uncertainty_between_us(const struct analysis *self, uint8_t a, uint8_t b) {
     return a == b ? 0 : time_max(self->clocks[a].uncertainty_us, self->clocks[b].uncertainty_us);
 }

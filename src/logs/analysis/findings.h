@@ -1,15 +1,16 @@
-/* What the analysis finds in logs.  Each finding points at the lines on which it rests.
+/* Data structures of the log analysis.  Each finding points to the log lines that support it.
  *
- * analysis.c takes these steps, and none takes back what an earlier one has found:
+ * analysis.c runs these steps in order.  No step revises the results of an earlier one.
  *
- *     system.c     which system wrote the logs; each of its facts becomes an entry
- *     writers.c    which node wrote each entry
- *     nodes.c      which node each name in an entry means
- *     clocks.c     how the clocks differ, and so the order of all entries
- *     groups.c     which election is told, if there are several
- *     leadership.c      who led when, by each node's own statements
- *     changes.c    the timeline of role changes, starts and stops
- *     problems.c   the known problems */
+ *     system.c      detects the system and creates an entry for each of its facts
+ *     writers.c     finds the node that wrote each entry
+ *     nodes.c       resolves the names in each entry to nodes
+ *     clocks.c      estimates clock offsets and sorts the entries
+ *     groups.c      selects one election, if there are several
+ *     leadership.c  finds who led when, from each node's own log
+ *     changes.c     builds the timeline of role changes, starts and stops
+ *     problems.c    collects the known problems
+ */
 #pragma once
 
 #include <stdbool.h>
@@ -22,23 +23,24 @@
 
 enum { LOG_NODES_MAX = 100, LOG_CLOCKS_MAX = 128, LOG_NODE_NONE = UINT8_MAX };
 
-/* The lines that several threads or nodes write about one event lie within this time. */
+/* Lines that different threads or nodes log about one event are at most this far apart. */
 #define SAME_EVENT_US (3 * US_PER_S)
 
-/* A fact in its context. */
+/* A fact (a line that matched a rule) with its writer, peer and time resolved. */
 struct log_entry {
     const struct fact *fact;
     const struct log *log;
-    const char *writer; /* the name of the node or other program that wrote it */
-    const char *group;  /* its election, interned; "" if it belongs to all */
-    int64_t at_us;      /* its stamp, on the common clock; see `has_time` of the fact */
-    int64_t order_us;   /* the same, but never less than that of an earlier line of its log */
-    uint32_t meanings;  /* those of its rule, unless it speaks of its own writer */
-    uint32_t term;      /* or FACT_NO_TERM */
-    uint8_t node;       /* its writer; NOBODY in the log of a machine, or of the lock's store */
-    uint8_t peer;       /* the node that it speaks of; NOBODY unless that has a log */
-    uint8_t clock;      /* or NOBODY, as `node` */
-    bool in_shutdown;   /* its writer has just logged that it shuts down */
+    const char *writer;
+    const char *group; /* interned name of its election; "" if it applies to all */
+    int64_t at_us;     /* timestamp on the common clock; see fact->has_time */
+    /* Sort key: at_us, but never less than that of an earlier line of the same log. */
+    int64_t order_us;
+    uint32_t meanings; /* MEANS() bits of the rule, adjusted if the peer is the writer itself */
+    uint32_t term;     /* or FACT_NO_TERM */
+    uint8_t node;      /* the writer; LOG_NODE_NONE in a machine's or a lock store's log */
+    uint8_t peer;      /* the node that the line mentions; LOG_NODE_NONE if that node has no log */
+    uint8_t clock;     /* LOG_NODE_NONE if `node` is */
+    bool in_shutdown;
     bool ends_leadership;
 };
 
@@ -46,17 +48,18 @@ static inline bool entry_means(const struct log_entry *self, uint32_t any) {
     return (self->meanings & any) != 0;
 }
 
-/* Does the process that wrote it monitor the nodes, and never lead? */
+/* Returns true if the writer is a process that only monitors the nodes and never leads. */
 static inline bool entry_is_from_sentinel(const struct log_entry *self) {
     return entry_means(self, MEANS(SENTINEL));
 }
 
-/* The time that its stamp leaves open: nearly a second for a stamp of whole seconds. */
+/* Returns the resolution of the timestamp: just under a second if it has no fraction. */
 static inline int64_t entry_resolution_us(const struct log_entry *self) {
     return self->fact->line.at.to_us - self->fact->line.at.from_us;
 }
 
-/* One line makes an entry for each rule that it matches. */
+/* Returns true if both entries come from one line.  A line yields an entry for each rule it
+ * matches. */
 static inline bool entry_is_same_line(const struct log_entry *a, const struct log_entry *b) {
     return a->log == b->log && a->fact->position == b->fact->position;
 }
@@ -68,69 +71,70 @@ static inline bool entry_is_same_event(const struct log_entry *earlier,
 
 struct log_node {
     const char *name;
-    bool has_time;          /* some line of its logs has a timestamp … */
-    struct span time_range; /* … and these are the earliest and the latest, on the common clock */
-    bool is_mixed;          /* its lines are those of several nodes, which no prefix names */
-    bool shares_name[LOG_NODES_MAX]; /* that node states the same id or address as its own */
+    bool has_time;          /* at least one line has a timestamp */
+    struct span time_range; /* earliest and latest timestamp, on the common clock */
+    bool is_mixed; /* the log mixes lines of several nodes, with no prefix to distinguish them */
+    bool shares_name[LOG_NODES_MAX]; /* by node index: both nodes claim the same id or address */
 };
 
-/* A message whose sending and arrival are both logged.  The entries are copies. */
+/* A message whose send and receive were both logged.  The entries are copies. */
 struct log_message {
     struct log_entry sent, received;
 };
 
-/* The clock of a node.  After stamps that run backwards it counts as another clock. */
+/* The clock of a node.  A new clock starts wherever the timestamps jump backwards. */
 struct log_clock {
     uint8_t node;
-    int64_t offset_us;      /* of the common clock; it is subtracted from the stamps */
-    int64_t error_us;       /* the error of that; TIME_NEVER unless messages went both ways */
-    int64_t uncertainty_us; /* by how much its stamps run backwards, or its messages disagree */
-    bool is_inconsistent;   /* no single offset puts all its messages in order */
-    struct log_message evidence; /* for an offset other than 0, or for `is_inconsistent` */
+    int64_t offset_us; /* ahead of the common clock; subtracted from the timestamps */
+    int64_t error_us;  /* error bound of the offset; TIME_NEVER unless messages went both ways */
+    int64_t uncertainty_us; /* size of backward jumps, or of the disagreement between messages */
+    bool is_inconsistent;   /* no single offset puts all messages in causal order */
+    struct log_message evidence; /* the message that shows a nonzero offset or the inconsistency */
 };
 
-/* A time in which one node led.  All entries are its own, and all but `superseded_by` have a time.
- */
+/* A period in which one node was the leader.  All entries are from that node's log.  `first` and
+ * `last` have a timestamp. */
 struct leadership {
     uint8_t node;
     uint32_t term;                        /* or FACT_NO_TERM */
-    const struct log_entry *first, *last; /* that show it */
-    bool is_ended;                        /* by `last` */
+    const struct log_entry *first, *last; /* the first and last lines that show the leadership */
+    bool is_ended;                        /* `last` explicitly ends the leadership */
     const struct log_entry
-        *superseded_by; /* if not: its next line that is not a leader's, or NULL */
+        /* If not ended: the first later line that contradicts the leadership, or NULL. */
+        *superseded_by;
 };
 
-/* Has its node said nothing against it?  `self` may be NULL. */
+/* Returns true if no line has ended or contradicted the leadership.  `self` may be NULL. */
 static inline bool leadership_is_ongoing(const struct leadership *self) {
     return self != NULL && !self->is_ended && self->superseded_by == NULL;
 }
 
-/* The time from one line to another. */
 struct interval {
-    bool is_known; /* not across stamps that run backwards, nor between doubtful clocks */
+    bool is_known; /* false across a backward clock jump, or if the clocks are too uncertain */
     int64_t length_us;
-    int64_t error_us; /* from coarse stamps, and from the comparison of the clocks */
+    int64_t error_us; /* from timestamp resolution and clock offset error */
 };
 
-/* A time in which two nodes both say that they lead. */
+/* A period in which two nodes both claim to be the leader. */
 struct overlap {
     const struct leadership *earlier, *later;
     const struct log_entry *first, *last;
     struct interval interval;
-    bool assumes_clocks_agree; /* no messages compare the clocks of the two nodes */
+    bool assumes_clocks_agree; /* no messages bound the clock offset of the two nodes */
 };
 
-/* A row of the timeline: a line, and the later lines of its process that say the same. */
+/* A row of the timeline: a line and its later repetitions by the same process. */
 struct change {
     const struct log_entry *first, *last;
     uint64_t count;
 };
 
-/* The lines of one writer of which the rules say the same, about the same peer. */
+/* A known problem: the lines of one writer with the same problem description and the same peer. */
 struct problem {
     const struct log_entry *first, *last;
-    const struct log_entry *worst;         /* the first with the longest duration */
-    const struct log_entry *first_of_kind; /* of all problems from the same block of rules */
+    const struct log_entry *worst; /* the first line with the longest duration */
+    /* The earliest line of all problems from the same rule block. */
+    const struct log_entry *first_of_kind;
     uint64_t count;
 };
 
@@ -141,27 +145,28 @@ static inline const struct log_cause *problem_cause(const struct problem *self) 
 struct analysis {
     const struct facts *facts;
     const struct log_system *system;
-    const struct log_system *other_system; /* whose leaders the logs show, too; or NULL */
-    const char *title;                     /* of the product that the lines show */
-    const char *group;                     /* the election that is told, or "" */
-    LIST(const char *) other_groups;       /* the most eventful first */
+    /* Another system whose leaders appear in the logs, or NULL. */
+    const struct log_system *other_system;
+    const char *title;
+    const char *group;               /* the selected election, or "" */
+    LIST(const char *) other_groups; /* most events first */
 
-    LIST(struct log_entry) entries; /* log by log, and after clocks_merge() in order of time */
+    LIST(struct log_entry) entries; /* grouped by log; sorted by time after clocks_merge() */
     struct log_node nodes[LOG_NODES_MAX];
     uint8_t node_count;
-    struct log_clock clocks[LOG_CLOCKS_MAX]; /* the first belong to the nodes of the same index */
+    struct log_clock clocks[LOG_CLOCKS_MAX]; /* the first node_count clocks are indexed by node */
     uint8_t clock_count, common_clock;
 
-    /* All are in order of time, but the problems of one kind follow the first of them. */
+    /* Sorted by time, except that problems from the same rule block stay together. */
     LIST(struct leadership) leads;
     LIST(struct overlap) overlaps;
     LIST(struct change) changes;
     LIST(struct problem) problems;
 
-    bool has_too_many_nodes, out_of_memory; /* either ends the analysis after the current step */
+    /* Either one aborts the analysis after the current step. */
+    bool has_too_many_nodes, out_of_memory;
 };
 
-/* Does the entry belong to the election that is told? */
 static inline bool analysis_includes(const struct analysis *self, const struct log_entry *entry) {
     return entry->group[0] == '\0' || self->group[0] == '\0' || entry->group == self->group;
 }

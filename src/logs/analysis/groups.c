@@ -1,4 +1,5 @@
-/* Lines name their election in {group}.  A shard, which no line names, is called after a node. */
+/* Selects one election.  Lines name their election in {group}.  Shards have no name in the logs, so
+ * each is named after one of its nodes. */
 #include "logs/analysis/groups.h"
 
 #include <stdlib.h>
@@ -8,15 +9,16 @@
 
 struct group {
     const char *name;
-    const struct log_entry *last; /* of its lines that show a leader, or the lack of one */
+    const struct log_entry *last; /* the last line that shows a leader or the absence of one */
     uint64_t events;              /* the number of such lines */
     bool is_minor;
 };
 
 typedef LIST(struct group) group_list;
 
-/* A node is in the shard of the first node that it follows or notes, or that has the same {key}
- * or leader.  It stays there, so that a node which moves does not join two shards. */
+/* Assigns each node to the shard of the first node that it follows or mentions, or that has the
+ * same {key} or leader.  The assignment is final, so a node that moves does not merge two
+ * shards. */
 static void find_shards(const struct analysis *self, uint8_t shard_of[LOG_NODES_MAX]) {
     const char *keys[LOG_NODES_MAX] = { NULL };
     bool has_shard[LOG_NODES_MAX] = { false };
@@ -50,8 +52,8 @@ static void find_shards(const struct analysis *self, uint8_t shard_of[LOG_NODES_
     }
 }
 
-/* Gives each entry the shard that it is about.  Returns that of the node `requested`, or
- * `requested`. */
+/* Sets the group of each entry to its shard.  If `requested` names a node, returns that node's
+ * shard, otherwise `requested`. */
 static const char *name_shards(struct analysis *self, const char *requested) {
     uint8_t shard_of[LOG_NODES_MAX] = { 0 };
     find_shards(self, shard_of);
@@ -118,7 +120,7 @@ static int by_priority(const void *left, const void *right) {
     return strcmp(a->name, b->name);
 }
 
-/* The shortest name that contains `requested`, or NULL. */
+/* Returns the shortest group name that contains `requested`, or NULL. */
 static const char *find_requested(const group_list *groups, const char *requested) {
     const char *found = NULL;
     LIST_EACH (const struct group, group, groups) {

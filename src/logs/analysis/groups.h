@@ -1,10 +1,10 @@
-/* The choice among several elections in the same logs: those of queues, leases or shards. */
+/* Selects one election when the logs contain several, such as one per queue, lease or shard. */
 #pragma once
 
 #include "core/base/error.h"
 #include "logs/analysis/findings.h"
 
-/* Chooses the election with `requested` in its name, or the shard of that node.  For NULL it is one
- * that ends without a leader, or else the most eventful.  ERR_TRACE: there is no such election.
- * ERR_NO_MEMORY. */
+/* Selects the election whose name contains `requested`, or the shard of the node with that name.
+ * If `requested` is NULL, prefers an election that ends without a leader, then the one with the
+ * most events.  ERR_TRACE: no such election.  ERR_NO_MEMORY. */
 enum err groups_choose(struct analysis *analysis, const char *requested, struct err_info *info);

@@ -1,24 +1,26 @@
-/* Reads the entries once, in order of time.  Only what a node says of itself counts. */
+/* Finds leadership periods in one pass over the sorted entries.  Only a node's statements about
+ * itself are used. */
 #include "logs/analysis/leadership.h"
 
 #include "logs/analysis/clocks.h"
 #include "logs/read/list.h"
 
-/* In an orderly handover, the old leader may log its end this long after the new one begins. */
+/* In a graceful handover, the old leader may log its step-down this long after the new leader
+ * starts. */
 #define HANDOVER_US (500 * US_PER_MS)
-/* The lines up to this long after the beginning of a shutdown belong to it. */
+/* Lines up to this long after the start of a shutdown count as part of it. */
 #define SHUTDOWN_US (60 * US_PER_S)
 
-/* What is known of one node so far.  Each pointer may be NULL. */
+/* The state of one node so far.  Any pointer may be NULL. */
 struct node_history {
-    struct leadership *leadership; /* its latest */
+    struct leadership *leadership; /* the latest */
     const struct log_entry
-        *takeover;                 /* the first line of another's lead since its own last claim */
-    const struct log_entry *stop;  /* its shutdown, until it starts again */
-    const struct log_entry *crash; /* likewise */
-    /* its latest start, or its first line after a hole in its log */
+        *takeover; /* first line of another node's leadership since this node's last claim */
+    const struct log_entry *stop;  /* its shutdown; cleared by a restart */
+    const struct log_entry *crash; /* its crash; cleared by a restart */
+    /* its latest start, or the first line after a gap in its log */
     const struct log_entry *restart;
-    const struct log *log; /* the latest that follows a hole */
+    const struct log *log; /* the latest log that follows a gap */
 };
 
 struct leader_tracker {
@@ -26,13 +28,12 @@ struct leader_tracker {
     struct node_history nodes[LOG_NODES_MAX];
 };
 
-/* Should only one of these two nodes lead at a time? */
 static bool are_mutually_exclusive(const struct analysis *analysis, uint8_t a, uint8_t b) {
     return a != b && !analysis->nodes[a].shares_name[b] &&
            analysis->system->leadership_model != LEADS_TOGETHER;
 }
 
-/* ---- leads ----------------------------------------------------------------------------------- */
+/* ---- leadership periods ---- */
 
 static struct leadership *begin_leadership(struct leader_tracker *self,
                                            const struct log_entry *entry) {
@@ -50,7 +51,6 @@ static void end_leadership(struct leadership *leadership, struct log_entry *entr
     leadership->superseded_by = NULL;
 }
 
-/* Is a claim part of its writer's latest lead, and no new election? */
 static bool continues_leadership(const struct leadership *leadership,
                                  const struct log_entry *claim) {
     if (leadership->term != FACT_NO_TERM && claim->term != FACT_NO_TERM)
@@ -58,8 +58,8 @@ static bool continues_leadership(const struct leadership *leadership,
     return !entry_means(claim, MEANS(LEADER)) || entry_is_same_event(leadership->first, claim);
 }
 
-/* Is it a line of a leader's thread that has yet to notice the end, or of a manager that holds the
- * lock for a server that has crashed? */
+/* Returns true if `claim` comes from a thread that has not yet noticed the step-down, or from a
+ * manager that still holds the lock for a crashed server. */
 static bool is_stale_claim(const struct leader_tracker *self, const struct log_entry *claim) {
     const struct node_history *node = &self->nodes[claim->node];
     const struct log_entry *end =
@@ -96,7 +96,6 @@ static void handle_claim(struct leader_tracker *self, struct log_entry *entry) {
         node->leadership->term = entry->term;
 }
 
-/* Takes a line that says that its writer has led until now. */
 static void handle_step_down(struct leader_tracker *self, struct log_entry *entry) {
     struct node_history *node = &self->nodes[entry->node];
     struct leadership *leadership = node->leadership;
@@ -105,15 +104,16 @@ static void handle_step_down(struct leader_tracker *self, struct log_entry *entr
     if (leadership == NULL || leadership->is_ended)
         return;
 
-    /* A new process cannot end the lead of the one before it. */
+    /* A restarted process cannot end the leadership of its previous incarnation. */
     if (leadership_is_ongoing(leadership) ||
         ((node->restart == NULL || node->restart < leadership->superseded_by) &&
          entry_is_same_event(leadership->superseded_by, entry)))
         end_leadership(leadership, entry);
 }
 
-/* Takes a line that says that its writer does not lead.  It need not have led until now, so the
- * line ends a lead only if it shows a change, and no other node has taken over before it. */
+/* Handles a line that shows that its writer is not the leader.  The node may have stopped leading
+ * earlier, so the line marks the end only if it shows a transition and no other node took over
+ * before. */
 static void handle_non_leader_line(const struct node_history *node, struct log_entry *entry) {
     const uint32_t changes = MEANS(FOLLOWER) | MEANS(STOP) | MEANS(CRASHED) | MEANS(LOST);
     if (!leadership_is_ongoing(node->leadership))
@@ -126,8 +126,8 @@ static void handle_non_leader_line(const struct node_history *node, struct log_e
         node->leadership->superseded_by = entry;
 }
 
-/* Nothing that a node has said holds beyond a start, a missing part of its log, or a line that is
- * stamped before its last claim. */
+/* Returns true if `entry` invalidates the node's earlier statements: it is a start, follows a gap
+ * in the log, or has a timestamp before the node's last claim. */
 static bool is_fresh_start(const struct node_history *node, const struct log_entry *entry) {
     return entry_means(entry, MEANS(START)) ||
            (entry->log->follows_gap && entry->log != node->log) ||
@@ -152,7 +152,7 @@ static void handle_entry(struct leader_tracker *self, struct log_entry *entry) {
         node->crash = NULL;
     }
 
-    /* A problem in another log may be that of another process. */
+    /* A problem in a different log may come from a different process. */
     entry->in_shutdown = node->stop != NULL && entry->fact->has_time &&
                          (entry->log == node->stop->log || !entry_means(entry, MEANS(CAUSE))) &&
                          !entry_is_same_line(node->stop, entry) &&
@@ -181,7 +181,7 @@ static bool is_certainly_before(const struct analysis *self, const struct log_en
     return interval.is_known && interval.length_us > interval.error_us + HANDOVER_US;
 }
 
-/* Adds the time in which an old leader still claims the lead beside the next, if there is any. */
+/* Records the period, if any, in which `old` still claims leadership after `next` has begun. */
 static void add_overlap(struct analysis *self, const struct leadership *old,
                         const struct leadership *next) {
     if (!is_certainly_before(self, next->first, old->last) ||
@@ -213,7 +213,8 @@ static void find_overlaps(struct analysis *self) {
 }
 
 void leadership_find(struct analysis *analysis) {
-    /* An entry begins at most one lead, so the leads never have to move. */
+    /* Each entry begins at most one leadership, so the list is never reallocated and pointers stay
+     * valid. */
     if (!list_grow(&analysis->leads, analysis->entries.count)) {
         analysis->out_of_memory = true;
         return;

@@ -1,8 +1,8 @@
-/* Who led when. */
+/* Finds the periods in which each node was the leader. */
 #pragma once
 
 #include "logs/analysis/findings.h"
 
-/* Finds the leads and their overlaps, and sets `ends_leadership` and `in_shutdown` of the entries.
- */
+/* Fills analysis->leads and analysis->overlaps, and sets `ends_leadership` and `in_shutdown` in the
+ * entries. */
 void leadership_find(struct analysis *analysis);

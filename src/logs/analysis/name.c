@@ -1,4 +1,4 @@
-/* The forms of names: numbers, random ids, addresses and hosts. */
+/* Classifies node names as numbers, random ids, addresses or host names. */
 #include "logs/analysis/name.h"
 
 #include <string.h>

@@ -1,4 +1,4 @@
-/* What the form of a node's name tells.  A node may have one name of each kind. */
+/* Classifies and compares node names.  A node may have one name of each kind. */
 #pragma once
 
 #include <stdbool.h>
@@ -9,14 +9,15 @@ enum name_kind { NAME_NUMBER, NAME_ID, NAME_LOOPBACK, NAME_ADDRESS, NAME_HOST };
 
 enum name_kind name_kind_of(const char *name);
 
-/* Returns "b" of user@b, "10.0.0.2" of http://10.0.0.2:2380, and "" of a port alone. */
+/* Returns the host part: "b" for user@b, "10.0.0.2" for http://10.0.0.2:2380, "" for a bare
+ * port. */
 struct slice name_host(const char *name);
 
-/* Does it single out a node?  The empty name and an address such as 0.0.0.0 do not. */
+/* Returns true if `name` can identify a node, unlike "" or an address such as 0.0.0.0. */
 bool name_is_specific(const char *name);
 
-/* Are they two forms of one name: "db" and "db.example.org", or "db_" with two random ends? */
+/* Returns true if `a` and `b` are forms of the same name: "db" and "db.example.org", or "db_" with
+ * two random suffixes. */
 bool name_is_variant(const char *a, const char *b);
 
-/* Do they differ in nothing but their digits? */
 bool name_differs_only_in_digits(const char *a, const char *b);

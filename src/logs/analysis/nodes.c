@@ -1,5 +1,5 @@
-/* A name is a node's if its log is called so, if the node states it as its own, or if a line pairs
- * it with another of its names. */
+/* Resolves names to nodes.  A name belongs to a node if the node's log has that name, if the node
+ * reports it for itself, or if a line pairs it with another name of the node. */
 #include "logs/analysis/nodes.h"
 
 #include <strings.h>
@@ -11,7 +11,7 @@ enum {
     CACHED_NAMES = 251,
 };
 
-/* Where a name of a node comes from, the surest last. */
+/* The source of an alias, from least to most reliable. */
 enum alias_origin { ORIGIN_SENTINEL, ORIGIN_LABEL, ORIGIN_LINE };
 
 struct alias {
@@ -25,7 +25,7 @@ struct resolver {
     struct analysis *analysis;
     struct alias aliases[ALIASES_MAX];
     int alias_count;
-    const char *endpoints[LOG_NODES_MAX]; /* the names of leaders and writers that have a port */
+    const char *endpoints[LOG_NODES_MAX]; /* names of leaders and writers that include a port */
     int endpoint_count;
     struct cached_name {
         const char *name;
@@ -33,7 +33,7 @@ struct resolver {
     } cache[CACHED_NAMES];
 };
 
-/* ---- looking a name up ----------------------------------------------------------------------- */
+/* ---- name lookup ---- */
 
 static bool same_host(struct slice a, struct slice b) {
     return a.length == b.length && a.length > 0 && strncasecmp(a.data, b.data, a.length) == 0;
@@ -45,7 +45,6 @@ static bool is_short_for(struct slice a, struct slice b) {
            strspn(a.data, "0123456789.") < a.length && strncasecmp(a.data, b.data, a.length) == 0;
 }
 
-/* Do several nodes run on this host, on different ports? */
 static bool is_shared_host(const struct resolver *self, struct slice host) {
     int count = 0;
     for (int i = 0; i < self->endpoint_count; i++)
@@ -59,7 +58,7 @@ static enum similarity similarity_of(const struct alias *alias, const char *name
                                      struct slice host) {
     if (strcasecmp(alias->name, name) == 0)
         return alias->origin == ORIGIN_LABEL ? SAME_LABEL : SAME_NAME;
-    if (alias->origin == ORIGIN_SENTINEL) /* it may run on any host */
+    if (alias->origin == ORIGIN_SENTINEL) /* a sentinel may run on any host */
         return UNRELATED;
     if (same_host(alias->host, host))
         return alias->origin == ORIGIN_LINE ? SAME_HOST : SIMILAR_HOST;
@@ -67,7 +66,8 @@ static enum similarity similarity_of(const struct alias *alias, const char *name
                                                                               : UNRELATED;
 }
 
-/* The node whose alias is most like the interned name.  NOBODY: it is unknown or ambiguous. */
+/* Returns the node whose alias best matches the interned `name`, or LOG_NODE_NONE if the name is
+ * unknown or ambiguous. */
 static uint8_t find_node(struct resolver *self, const char *name) {
     struct cached_name *cached = &self->cache[(uintptr_t)name % CACHED_NAMES];
     if (cached->name == name)
@@ -92,9 +92,8 @@ static uint8_t find_node(struct resolver *self, const char *name) {
     return found;
 }
 
-/* ---- what the lines state -------------------------------------------------------------------- */
+/* ---- collecting aliases ---- */
 
-/* Returns whether the name is new to that node. */
 static bool add_alias(struct resolver *self, const char *name, uint8_t node,
                       enum alias_origin origin) {
     if (node == LOG_NODE_NONE || self->analysis->nodes[node].is_mixed || !name_is_specific(name) ||
@@ -145,7 +144,7 @@ static void add_self_reported_names(struct resolver *self) {
     }
 }
 
-/* Applies the lines that give two names of one node, until nothing changes. */
+/* Applies the lines that pair two names of one node, until no new alias is found. */
 static void join_names(struct resolver *self) {
     for (bool has_changed = true; has_changed;) {
         has_changed = false;
@@ -164,15 +163,15 @@ static void join_names(struct resolver *self) {
     }
 }
 
-/* ---- the result ------------------------------------------------------------------------------ */
+/* ---- results ---- */
 
 static void resolve_entries(struct resolver *self) {
     LIST_EACH (struct log_entry, entry, &self->analysis->entries) {
         if (entry->node == LOG_NODE_NONE)
             continue;
 
-        /* A node that follows itself leads.  One that merely repeats its name may be out of date.
-         */
+        /* A node that follows itself is the leader.  A line that merely names its own writer as
+         * leader may be stale. */
         entry->peer = find_node(self, entry->fact->names.who);
         if (entry->peer == entry->node && !entry_is_from_sentinel(entry) &&
             entry_means(entry, MEANS_KNOWN_LEADER)) {

@@ -1,7 +1,7 @@
-/* Which ids, addresses and names belong to the same node. */
+/* Resolves the ids, addresses and names in log lines to nodes. */
 #pragma once
 
 #include "logs/analysis/findings.h"
 
-/* Sets `who_node` of the entries, and `shares_name` of the nodes. */
+/* Sets `peer` in the entries and `shares_name` in the nodes. */
 void nodes_find(struct analysis *analysis);

@@ -1,4 +1,4 @@
-/* Sorts the lines that show a problem by sentence, writer and peer, and counts each run. */
+/* Sorts the problem lines by description, writer and peer, and merges equal ones. */
 #include "logs/analysis/problems.h"
 
 #include <stdlib.h>
@@ -42,7 +42,7 @@ static bool is_worse(const struct log_entry *a, const struct log_entry *b) {
                                             : a->fact->duration_us > b->fact->duration_us;
 }
 
-/* Joins the sorted problems of one line each that have the same content. */
+/* Merges adjacent single-line problems with the same content.  The list must be sorted. */
 static void merge_equal(struct analysis *self) {
     size_t count = 0;
     LIST_EACH (const struct problem, line, &self->problems) {
@@ -61,7 +61,7 @@ static void merge_equal(struct analysis *self) {
     self->problems.count = count;
 }
 
-/* `least 3 times` counts the lines of a writer about all its peers. */
+/* Applies `least N times`, which counts a writer's lines across all peers. */
 static void drop_rare(struct analysis *self) {
     struct problem *all = self->problems.data;
     size_t kept = 0;

@@ -1,7 +1,7 @@
-/* The known problems that the lines show. */
+/* Collects the known problems that appear in the logs. */
 #pragma once
 
 #include "logs/analysis/findings.h"
 
-/* Counts the lines of each problem. */
+/* Fills analysis->problems, with a line count for each. */
 void problems_find(struct analysis *analysis);

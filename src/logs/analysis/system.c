@@ -1,4 +1,5 @@
-/* Each line was matched against the rules of all systems.  Those that explain the most are used. */
+/* Detects the system.  Every line was matched against the rules of all systems, and the rules that
+ * explain the most lines win. */
 #include "logs/analysis/system.h"
 
 #include <stdlib.h>
@@ -9,11 +10,11 @@
 /* How much of the logs the rules of one system explain. */
 struct score {
     const struct log_system *system;
-    const struct log *last_log; /* that was counted in `logs` */
-    uint64_t logs;              /* that show a leader */
-    uint64_t lines;             /* about the election */
-    uint64_t unique_lines;      /* that no other program writes */
-    bool is_foreign;            /* a line is from a system that these rules would misread */
+    const struct log *last_log;
+    uint64_t logs;         /* logs that show a leader */
+    uint64_t lines;        /* lines about the election */
+    uint64_t unique_lines; /* lines that no other program writes */
+    bool is_foreign;       /* a line is from a system that these rules would misread */
 };
 
 typedef LIST(struct score) score_list;
@@ -72,7 +73,8 @@ static bool is_better_match(const struct score *a, const struct score *b, const 
     return a->unique_lines > b->unique_lines;
 }
 
-/* Unasked, a system needs a line of its own, and must not be a part of another that has one. */
+/* For automatic detection, a system needs a unique line and must not be embedded in another system
+ * that has one. */
 static bool is_eligible(const score_list *scores, const struct score *score,
                         const char *requested) {
     if (score->system->is_common)
@@ -121,7 +123,8 @@ static enum err choose(struct analysis *self, const score_list *scores, const ch
     return ERR_NONE;
 }
 
-/* A log with any line of the system is a node's, unless only the other system gives it a role. */
+/* Returns true if `log` is a node's log.  Any line of the system suffices, but if the log shows a
+ * role in the other system, it must also show a role in this one. */
 static bool is_node_log(const struct analysis *self, const struct log *log) {
     bool has_line = false, has_role = false, has_other_role = false;
     for (size_t i = 0; i < log->fact_count; i++) {
@@ -142,7 +145,7 @@ static bool applies(const struct log_system *system, const struct log_rule *rule
                                    (from_node && rules_is_listed(rule->system, system->borrows)));
 }
 
-/* If one rule says that a line is a sentinel's, that holds for the later facts of the line. */
+/* If one rule marks a line as a sentinel's, the later facts of that line inherit the mark. */
 static uint32_t inherited_meaning(const struct analysis *self, const struct log_entry *entry) {
     if (self->entries.count == 0)
         return 0;

@@ -1,5 +1,5 @@
-/* A node is named by its file or folder, or by the host or container in the prefix of its lines.
- * The content of a line never decides who wrote it. */
+/* Assigns lines to nodes.  A node is named after its file or folder, or after the host or container
+ * in the line prefix.  The message itself never determines the writer. */
 #include "logs/analysis/writers.h"
 
 #include <stdlib.h>
@@ -11,7 +11,6 @@ enum { SELF_NAMES_MAX = 8 };
 
 /* ---- names ----------------------------------------------------------------------------------- */
 
-/* What the prefixes of all lines in the file of a log say. */
 struct file_hosts {
     const char *host; /* one of them, or "" */
     bool has_several;
@@ -39,8 +38,8 @@ static bool has_one_stem(const struct facts *facts) {
     return true;
 }
 
-/* The host names a node if its file has several hosts, or if no name of a file tells nodes apart.
- */
+/* Names the node after the host if the file has several hosts, or if the file names do not
+ * distinguish nodes. */
 static struct log_node node_of(const struct facts *facts, const struct log *log) {
     const struct file_hosts hosts = hosts_in_file(facts, log);
     const bool is_stdin = text_equal(log->path, "stdin");
@@ -103,7 +102,8 @@ static const char *self_name_of(const struct log_entry *entry) {
     return entry->fact->names.me;
 }
 
-/* Can one process not have written both?  It may have another name in each election. */
+/* Returns true if the names show that one process cannot have written both lines.  A process may
+ * use a different name in each election. */
 static bool have_conflicting_names(const struct log_entry *a, const struct log_entry *b) {
     const char *one = self_name_of(a), *other = self_name_of(b);
     if (entry_is_from_sentinel(a) != entry_is_from_sentinel(b) ||
@@ -115,7 +115,7 @@ static bool have_conflicting_names(const struct log_entry *a, const struct log_e
     return both_act || a->fact->rule == b->fact->rule || name_differs_only_in_digits(one, other);
 }
 
-/* Has the writer of `old` come back with a new id or address?  Then it has started in between. */
+/* Returns true if the writer of `old` restarted and came back with the id or address in `entry`. */
 static bool is_renamed(const struct analysis *self, const struct log_entry *old,
                        const struct log_entry *entry) {
     const enum name_kind kind = name_kind_of(self_name_of(entry));
@@ -133,13 +133,14 @@ static bool is_renamed(const struct analysis *self, const struct log_entry *old,
     return false;
 }
 
-/* The latest line with each name that the writer of one log has given itself. */
+/* The latest line for each name that the writer of one log has reported for itself. */
 struct self_names {
     const struct log_entry *lines[SELF_NAMES_MAX];
     int count;
 };
 
-/* Notes the name in a line.  Returns false if an earlier line shows another node. */
+/* Records the writer's name from `entry`.  Returns false if an earlier line came from a different
+ * node. */
 static bool add_self_name(const struct analysis *self, struct self_names *names,
                           const struct log_entry *entry) {
     int kept = 0;
@@ -159,7 +160,8 @@ static bool add_self_name(const struct analysis *self, struct self_names *names,
     return true;
 }
 
-/* The lines of a mixed log get no writer, except for the name that a line itself states. */
+/* Marks the logs that mix several nodes.  Their lines are attributed only if they name their own
+ * writer. */
 static void find_mixed_logs(struct analysis *self) {
     struct self_names names = { 0 };
     LIST_EACH (const struct log_entry, entry, &self->entries) {
@@ -177,7 +179,7 @@ static void find_mixed_logs(struct analysis *self) {
     }
 }
 
-/* ---- lines that come twice ------------------------------------------------------------------- */
+/* ---- duplicate lines ---- */
 
 static int compare_content(const struct log_entry *a, const struct log_entry *b) {
     if (a->node != b->node)

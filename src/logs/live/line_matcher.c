@@ -1,4 +1,4 @@
-/* Chooses, among the matches of all systems' rules, the one that says most about a line. */
+/* Matches a live line against the rules of all systems and picks the most informative match. */
 #include "logs/live/line_matcher.h"
 
 #include <stdlib.h>
@@ -17,15 +17,16 @@
 #include "logs/read/string_pool.h"
 
 enum {
-    NAMES_BYTES_MAX = 1 << 16, /* the names of earlier lines are freed beyond this */
-    CONTEXT_BYTES_MAX = 48,    /* of a message are quoted before its match */
+    NAMES_BYTES_MAX = 1 << 16, /* the pool of interned names is emptied beyond this size */
+    CONTEXT_BYTES_MAX = 48,    /* bytes of a message quoted before the match */
 };
 
 /* How the rules of one file are used. */
 struct rule_use {
     const struct rule_file *file;
     enum { USE_NOTHING, USE_PROBLEMS, USE_ALL } scope;
-    uint64_t unique_lines; /* matched so far, without those that other programs write as well */
+    /* Lines matched so far, excluding those that other programs also write. */
+    uint64_t unique_lines;
 };
 
 struct line_matcher {
@@ -44,7 +45,7 @@ struct candidate {
     struct slice part;
 };
 
-/* ---- the rules ---- */
+/* ---- rules ---- */
 
 static bool add_rules(struct line_matcher *self) {
     struct err_info info;
@@ -58,7 +59,8 @@ static bool add_rules(struct line_matcher *self) {
     return matcher_compile(self->matcher);
 }
 
-/* Uses the rules of the system, and the problems of whatever runs in it or beneath it. */
+/* Enables all rules of the system, plus the problem rules of the systems that it relies on or
+ * borrows from. */
 static void select_rules(struct line_matcher *self, const char *name) {
     LIST_EACH (struct rule_use, primary, &self->uses) {
         const struct log_system *system = &primary->file->system;
@@ -179,7 +181,7 @@ static bool find_best(struct line_matcher *self, struct slice text, struct candi
     return !matcher_has_failed(self->matcher);
 }
 
-/* ---- describing it ---- */
+/* ---- describing the match ---- */
 
 static uint32_t key_of(const struct candidate *match) {
     const struct log_rule *rule = match->fact.rule;
@@ -203,8 +205,8 @@ static uint32_t key_of(const struct candidate *match) {
     return (uint32_t)hash_string(key_text.data) | 1;
 }
 
-/* Returns where to begin a quote for a match far into a message: at the last label before it, as in
- * "warning: " or "reason=", or else a few words before it. */
+/* Returns the start of the excerpt for a match deep inside a message: the last label before the
+ * match, such as "warning: " or "reason=", or else a few words before it. */
 static const char *find_excerpt_start(const char *match) {
     const char *first = match - CONTEXT_BYTES_MAX, *at = match;
     while (at > first && at[-1] != ':' && at[-1] != '=' && memcmp(at - 3, " - ", 3) != 0)
@@ -219,7 +221,7 @@ static const char *find_excerpt_start(const char *match) {
     return at;
 }
 
-/* Writes the message of a line, without a long preamble such as the name of a thread. */
+/* Writes the message of `line`, omitting a long preamble such as a thread name. */
 static void format_excerpt(const struct log_line *line, struct slice part, struct text *out) {
     const char *from = line->text.data, *end = from + line->text.length;
     if (line->separator_offset != SIZE_MAX)

@@ -1,5 +1,5 @@
-/* Facts stay in the order of their lines.  A long log repeats itself, so of equal lines in a row
- * only the first and the last are kept. */
+/* Collects the facts of one log in line order.  Of a run of equal lines, only the first and the
+ * last are stored. */
 #include "logs/read/builder.h"
 
 #include <stdlib.h>
@@ -7,12 +7,12 @@
 
 #include "core/base/text.h"
 
-/* Threads write their lines up to this much out of order. */
+/* Threads may write their lines this far out of order. */
 #define DISORDER_US (2 * US_PER_S)
-/* Equal lines that are further apart are both kept. */
+/* Equal lines further apart than this are both stored. */
 #define REPETITION_US (60 * US_PER_S)
 
-/* ---- stamps ---------------------------------------------------------------------------------- */
+/* ---- timestamps ---- */
 
 static void save_line(struct saved_line *out, struct span at, uint64_t number, struct slice text) {
     size_t bytes = text.length < sizeof out->text ? text.length : sizeof out->text - 1;
@@ -25,7 +25,7 @@ static void save_line(struct saved_line *out, struct span at, uint64_t number, s
     out->text[bytes] = '\0';
 }
 
-/* Returns whether the step is too large for the disorder of threads. */
+/* Returns true if the jump is too large to be explained by threads logging out of order. */
 static bool count_violation(struct order_violations *steps, const struct saved_line *higher,
                             const struct saved_line *lower) {
     const int64_t step_us = higher->at.from_us - lower->at.to_us;
@@ -66,15 +66,15 @@ void builder_add_timestamp(struct builder *self, struct span at, uint64_t line_n
 
 /* ---- repetitions ----------------------------------------------------------------------------- */
 
-/* What a line says on who leads.  An event is kept each time. */
+/* What a line claims about leadership.  Events are never merged as repetitions. */
 enum role_claim {
     CLAIM_NONE,
     CLAIM_EVENT,
     CLAIM_LEADER,
     CLAIM_FOLLOWER,
-    CLAIM_NAMES_LEADER, /* it may be the leader itself */
+    CLAIM_NAMES_LEADER, /* the writer may be that leader */
     CLAIM_NO_LEADER,
-    CLAIM_NOT_LEADER, /* with or without a leader */
+    CLAIM_NOT_LEADER, /* with or without a known leader */
 };
 
 static enum role_claim role_claim_of(const struct log_rule *rule) {
@@ -130,7 +130,8 @@ static bool is_repetition(const struct builder *self, const struct repeat_run *r
         latest->occurrences == UINT32_MAX)
         return false;
 
-    /* The worst line of a problem is kept.  A node that campaigns in vain counts up its term. */
+    /* A problem line with a longer duration is stored separately.  A candidate's term is ignored,
+     * because it rises with every failed election. */
     if (fact->rule->cause != NULL)
         return fact->duration_us <= first->duration_us && fact_compare_names(first, fact) == 0;
     return first->term == fact->term ||
@@ -155,7 +156,7 @@ static bool add_repetition(struct builder *self, struct repeat_run *repeat_run, 
     return true;
 }
 
-/* Ends the series that the next fact interrupts, and begins its own. */
+/* Ends the runs that `fact` supersedes, and starts a new run for it. */
 static void begin_run(struct builder *self, const struct fact *fact) {
     int kept = 0;
     for (int i = self->run_count == REPEAT_RUNS_MAX; i < self->run_count; i++) {
@@ -189,7 +190,7 @@ bool builder_add_fact(struct builder *self, struct fact fact, struct pool *texts
     return true;
 }
 
-/* ---- the result ------------------------------------------------------------------------------ */
+/* ---- result ---- */
 
 static void shift_span(struct span *span, int64_t by_us) {
     *span = (struct span){ span->from_us + by_us, span->to_us + by_us };

@@ -9,7 +9,8 @@
 #include "logs/read/slice.h"
 #include "logs/read/string_pool.h"
 
-/* Which way the stamps of a file run shows only at its end, so both are counted. */
+/* The order of a file's lines is known only at its end, so violations of both orders are
+ * counted. */
 enum direction { OLDEST_FIRST, NEWEST_FIRST, DIRECTION_COUNT };
 
 struct saved_line {
@@ -18,47 +19,48 @@ struct saved_line {
     char text[FACT_TEXT_BYTES];
 };
 
-/* The places where the stamps run against one direction. */
+/* The places where timestamps violate one direction. */
 struct order_violations {
-    uint64_t all;                    /* however small */
-    uint32_t significant;            /* that threads which log late do not explain */
-    struct saved_line higher, lower; /* the largest of those */
+    uint64_t all;                    /* of any size */
+    uint32_t significant;            /* too large to be caused by threads that log late */
+    struct saved_line higher, lower; /* the two lines of the largest violation */
 };
 
-/* Equal lines.  The first and the latest are facts, and those in between are only counted. */
+/* A run of equal lines.  The first and the latest are stored as facts, and the rest are only
+ * counted. */
 struct repeat_run {
-    size_t first, latest; /* indexes of the facts */
-    char *latest_text;    /* which each repetition overwrites; NULL until there is one */
+    size_t first, latest; /* indexes into `facts` */
+    char *latest_text;    /* overwritten by each repetition; NULL until the first one */
 };
 
 enum { REPEAT_RUNS_MAX = 32 };
 
-/* Zeroed, it is empty.  Its owner frees the facts. */
+/* A zeroed builder is empty.  The owner frees `facts`. */
 struct builder {
     LIST(struct fact) facts;
-    struct repeat_run runs[REPEAT_RUNS_MAX]; /* that no line has interrupted, the oldest first */
+    struct repeat_run runs[REPEAT_RUNS_MAX]; /* runs that no line has interrupted, oldest first */
     int run_count;
-    const char *last_text;  /* the last one copied, which the facts of one line share */
-    bool has_timestamp;     /* it has had a line with a stamp … */
-    struct saved_line last; /* … and this is the last */
-    struct span time_range; /* by all stamps */
+    const char *last_text; /* the last text copied; shared by the facts of one line */
+    bool has_timestamp;
+    struct saved_line last; /* the last line with a timestamp */
+    struct span time_range;
     struct order_violations violations[DIRECTION_COUNT];
 };
 
-/* Takes note of a line with a stamp, before its facts are added. */
+/* Records a line with a timestamp.  Call before adding the line's facts. */
 void builder_add_timestamp(struct builder *self, struct span at, uint64_t line_no,
                            struct slice text);
 
-/* Adds a fact that lacks only its time and its steps.  Its text is copied into `texts`.  Returns
- * false if memory runs out. */
+/* Adds `fact`, filling in its time and its counts of timestamp jumps.  Copies its text into
+ * `texts`.  Returns false if memory runs out. */
 bool builder_add_fact(struct builder *self, struct fact fact, struct pool *texts);
 
-/* Does a fact show a change since an older one of the same process?  Then a later line that equals
- * the older one is no mere repetition. */
+/* Returns true if `fact` shows a state change since `older`, a fact of the same process.  A later
+ * line equal to `older` is then not a mere repetition. */
 bool builder_supersedes(const struct fact *fact, const struct fact *older);
 
-/* Adds by_us to every time so far, when a later line has revealed the true year or zone. */
+/* Adds by_us to all recorded times.  Used when a later line reveals the real year or time zone. */
 void builder_shift(struct builder *self, int64_t by_us);
 
-/* Puts the facts in order, and lends them and the steps to `out`. */
+/* Sorts the facts and fills `out`, which borrows the facts and quoted lines from the builder. */
 void builder_finish(struct builder *self, enum direction direction, struct log *out);

@@ -1,5 +1,5 @@
-/* Parses the blocks of a file of rules that describe causes.  Each `line` of a block becomes a rule
- * with the meaning CAUSE; `file->next_line` collects what the lines above it have set. */
+/* Parses the blocks of a rule file.  Each `line` of a block becomes a rule with the meaning CAUSE,
+ * and inherits the settings collected in `file->next_line`. */
 #include "logs/read/cause_rules.h"
 
 #include <stdlib.h>
@@ -16,10 +16,9 @@
 
 enum { SENTENCE_BYTES_MAX = 700, TIMES_MAX = 1000000 };
 
-/* One line of a block: a keyword and its value. */
 struct block_line {
     struct rule_file *file;
-    struct log_cause *cause; /* of the block; NULL before the first */
+    struct log_cause *cause; /* the current block; NULL before the first */
     const char *value;
     int number;
     const char **error_at;
@@ -52,12 +51,12 @@ static enum err begin_block(const struct block_line *self, enum cause_kind kind)
     return ERR_NONE;
 }
 
-/* Finds the first field of a sentence that a pattern with these `fields` cannot fill; or NULL.  The
- * writer is always known, and a missing {who} becomes "another node". */
+/* Returns the first placeholder in `description` that a pattern with these `fields` cannot fill, or
+ * NULL.  {me} is always known, and a missing {who} becomes "another node". */
 static const char *find_missing_field(const char *description, unsigned fields) {
     static const struct {
         const char *name;
-        unsigned needs; /* any of these; 0: nothing */
+        unsigned needs; /* any one of these fields; 0: none */
     } known[] = {
         { "{me}", 0 },
         { "{who}", 0 },
@@ -143,7 +142,7 @@ static enum err read_shared_line(const struct block_line *self) {
     return add_line(self, true);
 }
 
-/* Several lines of advice make one text. */
+/* Consecutive `advice` lines are concatenated. */
 static enum err read_advice(const struct block_line *self) {
     if (self->cause->advice[0] == '\0') {
         self->cause->advice = self->value;
@@ -161,7 +160,7 @@ static enum err read_advice(const struct block_line *self) {
     return self->cause->advice != NULL ? ERR_NONE : ERR_NO_MEMORY;
 }
 
-/* It applies to the `says` above it, or to the whole block if there is none yet. */
+/* `means` applies to the preceding `says`, or to the whole block if there is none yet. */
 static enum err read_means(const struct block_line *self) {
     if (!text_equal(self->value, "unreachable"))
         return reject(self, "expected `unreachable`");
@@ -191,7 +190,7 @@ static struct slice first_word(struct slice line) {
     return (struct slice){ word, strcspn(word, " \t") };
 }
 
-/* Returns NULL if the word is no keyword of a block. */
+/* Returns NULL if `word` is not a block keyword. */
 static const struct keyword *find_keyword(struct slice word) {
     for (size_t i = 0; i < COUNT_OF(keywords); i++) {
         if (slice_is(word, keywords[i].word))
@@ -201,7 +200,7 @@ static const struct keyword *find_keyword(struct slice word) {
     return NULL;
 }
 
-/* Returns CAUSE_KIND_COUNT if the word begins no block. */
+/* Returns CAUSE_KIND_COUNT if `word` does not start a block. */
 static enum cause_kind find_kind(struct slice word) {
     enum cause_kind kind = 0;
     while (kind < CAUSE_KIND_COUNT && !slice_is(word, cause_kind_keywords[kind]))

@@ -1,11 +1,12 @@
-/* The part of a file of rules that says why: blocks that each describe one cause.
+/* Parses the blocks of a rule file.  Each block describes one known problem:
  *
  *     cause slow-disk
  *         says    the disk of {me} took {long} to sync
  *         line    slow fdatasync...took={long}
  *         advice  Give the log a disk of its own.
  *
- * assets/manual/log-rules.md describes the language. */
+ * assets/manual/log-rules.md describes the language.
+ */
 #pragma once
 
 #include <stdbool.h>
@@ -15,10 +16,10 @@
 #include "logs/read/rules.h"
 #include "logs/read/slice.h"
 
-/* Does this line begin a block, or belong to one? */
+/* Returns true if `line` starts a block or belongs to one. */
 bool cause_rules_is_block_line(struct slice line);
 
-/* Reads such a line, which ends with a NUL and lives as long as `file`.  ERR_USAGE: `message` says
- * what is wrong, and *wrong points there.  ERR_NO_MEMORY. */
+/* Parses one line of a block.  `line` must be NUL-terminated and live as long as `file`.
+ * ERR_USAGE: `message` describes the error and *error_at points to its position.  ERR_NO_MEMORY. */
 enum err cause_rules_read(struct rule_file *file, struct slice line, int number,
                           const char **error_at, struct text *message);

@@ -1,8 +1,9 @@
-/* What reading leaves of the logs.  A fact is one of the few lines that match a rule.  Of all other
- * lines only their number is kept, and where their stamps run backwards.
+/* The result of reading logs.  A fact is a line that matches a rule.  For all other lines, only a
+ * count and the backward timestamp jumps are recorded.
  *
- * Times are microseconds since 1970 on the writer's clock: UTC if the stamp has a zone, else the
- * wall time counted as UTC. */
+ * Times are microseconds since 1970 on the writer's clock: UTC if the timestamp has a zone,
+ * otherwise local time treated as UTC.
+ */
 #pragma once
 
 #include <stdbool.h>
@@ -28,42 +29,43 @@ static inline int compare(int64_t a, int64_t b) {
 
 enum { FACT_TEXT_BYTES = 200 };
 
-/* The names in a line.  They are never NULL, but "" if the pattern has no such field.  Equal names
- * are the same pointer.  They live as long as the facts. */
+/* The names captured by the pattern fields {me}, {who}, {as}, {group} and {key}.  Never NULL, but
+ * "" if the pattern has no such field.  They are interned and live as long as the facts. */
 struct fact_names {
-    const char *me, *who, *as; /* {ip} {port} is `who`, "ip:port"; beside {who} it is `as` */
+    /* {ip} and {port} go into `who` as "ip:port", or into `as` if there is a {who}. */
+    const char *me, *who, *as;
     const char *group, *key;
 };
 
-/* Are both interned names given, and different? */
+/* Returns true if both interned names are non-empty and different. */
 static inline bool fact_names_differ(const char *a, const char *b) {
     return a != b && a[0] != '\0' && b[0] != '\0';
 }
 
-/* A line as evidence. */
+/* A log line quoted as evidence. */
 struct log_quote {
-    struct span at;   /* as wide as its stamp is coarse */
-    uint64_t number;  /* in its file, from 1 */
-    const char *text; /* a readable part of it, without passwords */
+    struct span at;   /* as wide as the timestamp's resolution */
+    uint64_t number;  /* line number, from 1 */
+    const char *text; /* an excerpt, without passwords */
 };
 
 /* A line that matches a rule. */
 struct fact {
     struct log_quote line;
-    bool has_time; /* else `line.at` is that of a stamp nearby, and serves only for sorting */
+    bool has_time; /* if false, `line.at` is from a nearby line and is used only for sorting */
     const struct log_rule *rule;
     struct fact_names names;
-    int64_t duration_us;     /* {long}, {ms}, {s}; -1 */
-    int64_t position;        /* orders the lines of one file, from its oldest end */
-    uint32_t term;           /* {term}, {hex}; FACT_NO_TERM */
-    uint32_t count;          /* {count}; 0 */
-    uint32_t occurrences;    /* 1, plus the equal lines next to it that were only counted */
-    uint32_t backward_jumps; /* how often the stamps of its log have run backwards before it */
-    uint32_t forward_jumps;  /* what that is made from if the file has its newest line first */
+    int64_t duration_us;     /* {long}, {ms} or {s}; -1 if absent */
+    int64_t position;        /* order within the file, oldest line first */
+    uint32_t term;           /* {term} or {hex}; FACT_NO_TERM if absent */
+    uint32_t count;          /* {count}; 0 if absent */
+    uint32_t occurrences;    /* 1 plus the repetitions merged into this fact */
+    uint32_t backward_jumps; /* backward timestamp jumps in the log before this line */
+    uint32_t forward_jumps;  /* used to compute backward_jumps if the file is newest first */
 };
 
-/* Compares what the sentences of two problems name besides the writer: a peer, a group or a key.
- * Both facts must have the same sentence.  The order is arbitrary but fixed. */
+/* Compares the peer, group and key that the descriptions of two problems mention.  Both facts must
+ * have the same description.  The order is arbitrary but stable. */
 static inline int fact_compare_names(const struct fact *a, const struct fact *b) {
     const char *const fields[][3] = {
         { "{who}", a->names.who, b->names.who },
@@ -79,7 +81,7 @@ static inline int fact_compare_names(const struct fact *a, const struct fact *b)
     return 0;
 }
 
-/* Two lines in a row whose stamps run backwards. */
+/* Two consecutive lines between which the timestamps jump backwards. */
 struct time_jump {
     struct log_quote before, after;
 };
@@ -88,34 +90,35 @@ static inline int64_t time_jump_us(const struct time_jump *step) {
     return step->before.at.from_us - step->after.at.from_us;
 }
 
-/* What one process wrote into one file.  Its names are interned. */
+/* The lines that one process wrote to one file.  The strings are interned. */
 struct log {
-    const char *path;   /* as it was given or found; "stdin" */
-    const char *stem;   /* the part of the path that distinguishes it from the others */
-    const char *source; /* who wrote it, if the lines say so (syslog's host, `redis-1 | `); "" */
-    uint32_t file;      /* the index of its file; rotated parts are in order */
-    bool follows_gap;   /* the rotated part before it is missing */
-    bool has_time;      /* some line has a timestamp; else the next five fields say nothing */
-    struct span time_range;   /* from its earliest to its latest timestamp */
-    bool has_zone, has_year;  /* its stamps have a zone; a year (else guessed from the file) */
-    bool is_time_only;        /* they are times of day without a date */
-    int32_t zone_s;           /* east of UTC, if zoned */
-    const struct fact *facts; /* of all systems, in the order of their positions */
+    const char *path; /* as specified or found, or "stdin" */
+    const char *stem; /* the part of the path that distinguishes it from the other paths */
+    /* The writer named in the line prefix (syslog's host, `redis-1 | `), or "". */
+    const char *source;
+    uint32_t file;    /* index of the file; rotated parts are numbered oldest first */
+    bool follows_gap; /* the preceding rotated part is missing */
+    bool has_time;    /* some line has a timestamp; if false, the next five fields are unset */
+    struct span time_range;   /* earliest and latest timestamp */
+    bool has_zone, has_year;  /* a missing year is guessed from the file's mtime */
+    bool is_time_only;        /* the timestamps have no date */
+    int32_t zone_s;           /* offset east of UTC, if has_zone */
+    const struct fact *facts; /* from the rules of all systems, sorted by position */
     size_t fact_count;
     uint32_t backward_jumps;
-    struct time_jump largest_jump; /* if there is any */
+    struct time_jump largest_jump; /* valid if backward_jumps > 0 */
 };
 
 struct facts {
-    struct log *logs; /* in the order of the operands; rotated parts oldest first */
+    struct log *logs; /* in command-line order; rotated parts oldest first */
     size_t log_count;
-    uint64_t lines;              /* all that are not empty */
-    uint64_t lines_without_time; /* of these, without a time */
-    uint64_t damaged;            /* of these, truncated, too long or not text */
-    const char *const *skipped;  /* files of a folder that are no logs */
+    uint64_t lines; /* non-empty lines */
+    uint64_t lines_without_time;
+    uint64_t damaged;           /* lines that are truncated, too long or not text */
+    const char *const *skipped; /* files in a folder that are not logs */
     size_t skipped_count;
-    const char *skip_reason; /* of the first of them, to follow its name in a sentence */
-    size_t broken_count;     /* of archives that could not be unpacked to their end … */
-    const char *broken_path; /* … the first of them … */
-    uint64_t broken_line_no; /* … and its last line that could */
+    const char *skip_reason; /* for the first skipped file; follows its name in a message */
+    size_t broken_count;     /* archives that could not be fully decompressed */
+    const char *broken_path; /* the first such archive */
+    uint64_t broken_line_no; /* its last readable line */
 };

@@ -27,35 +27,35 @@
 #include "logs/read/string_pool.h"
 #include "runtime/io/lines.h"
 
-/* How a trace begins.  One gets this far only if it is compressed, or lies in a folder. */
+/* The start of a trace file.  A trace reaches this reader only if it is compressed or inside a
+ * folder. */
 #define TRACE_START "{\"type\":\"header\",\"v\":"
 
-/* This completes "waiting for ..." when a source is slow. */
+/* Completes the message "waiting for ..." when a source is slow. */
 #define WAITING_FOR "more of a log, or its end"
 
 enum { CHUNK_BYTES = 32768, MAGIC_BYTES = 6, SNIFF_BYTES = 2048, FOLDER_DEPTH_MAX = 16 };
 
-/* A decompressor keeps a window of its latest output, whose size the archive chooses.  This is
- * enough for `xz -9` and `zstd -19`.  The windows of gzip and bzip2 are always small. */
+/* Limit on the decompression window, whose size the archive controls.  It is enough for `xz -9` and
+ * `zstd -19`.  The windows of gzip and bzip2 are always small. */
 enum { WINDOW_LOG2_MAX = 26, WINDOW_MIB_MAX = 1 << (WINDOW_LOG2_MAX - 20) };
 
-/* A descriptor that is being read, and perhaps decompressed. */
 struct file_source {
     struct log_input *input;
     int fd;
-    struct slice head;          /* already read from fd by the caller */
-    struct slice pending;       /* of `in` */
-    bool at_eof, has_delivered; /* fd is at its end; the input has been fed */
-    bool is_damaged;            /* the archive is truncated or damaged */
-    char *in, *out;             /* of CHUNK_BYTES each; only an archive touches `out` */
+    struct slice head;    /* already read from fd by the caller */
+    struct slice pending; /* the unconsumed part of `in` */
+    bool at_eof, has_delivered;
+    bool is_damaged;
+    char *in, *out; /* CHUNK_BYTES each; `out` is used only for decompression */
 };
 
-/* Reads until `min_bytes` bytes are in self->unused or the source ends.  The bytes of self->head
- * come before those of the descriptor. */
+/* Reads until self->pending holds `min_bytes` bytes or the source ends.  Uses self->head before the
+ * descriptor. */
 static enum err fill(struct file_source *self, size_t min_bytes, struct err_info *info) {
     struct slice *head = &self->head;
-    /* `pending` begins at the start of `in` whenever something is read: callers ask for more than
-     * one byte only before any is consumed. */
+    /* `pending` starts at `in` whenever a read happens, because callers request more than one byte
+     * only before consuming any. */
     if (self->pending.length == 0)
         self->pending.data = self->in;
 
@@ -82,12 +82,11 @@ static enum err fill(struct file_source *self, size_t min_bytes, struct err_info
     return ERR_NONE;
 }
 
-/* Marks so many of the bytes that were read as consumed. */
 static void consume(struct file_source *self, size_t bytes) {
     self->pending = (struct slice){ self->pending.data + bytes, self->pending.length - bytes };
 }
 
-/* Gives the input up.  `reason` follows its name in a message, and is copied. */
+/* Rejects the input.  `reason` is copied, and follows the input's name in a message. */
 static enum err reject(struct log_input *input, const char *reason, struct err_info *info) {
     input->rejection = pool_intern(&input->reader->pool, slice_of(reason));
     if (input->rejection == NULL)
@@ -102,7 +101,7 @@ static enum err reject_large_window(struct log_input *input, struct err_info *in
     return reject(input, reason, info);
 }
 
-/* If these first bytes are those of an archive of several files, returns the refusal; else NULL. */
+/* Returns the rejection message if `head` is the start of a multi-file archive, otherwise NULL. */
 static const char *archive_rejection(struct slice head) {
 #define UNPACK_IT " archive: unpack it and name the folder"
     static const struct {
@@ -116,7 +115,8 @@ static const char *archive_rejection(struct slice head) {
 
     for (size_t i = 0; i < COUNT_OF(archives); i++) {
         const size_t offset = archives[i].offset, length = strlen(archives[i].magic);
-        /* In a tar header a NUL precedes the word, which a text could have there by chance. */
+        /* In a tar header a NUL precedes the magic.  Plain text could contain "ustar" there by
+         * chance. */
         if (head.length >= offset + length && (offset == 0 || head.data[offset - 1] == '\0') &&
             memcmp(head.data + offset, archives[i].magic, length) == 0)
             return archives[i].rejection;
@@ -125,7 +125,7 @@ static const char *archive_rejection(struct slice head) {
     return NULL;
 }
 
-/* Feeds decompressed bytes to the input, unless the first ones show that it is not a log. */
+/* Feeds decompressed bytes to the input, unless the first chunk shows that it is not a log. */
 static enum err deliver(struct file_source *self, struct slice bytes, struct err_info *info) {
     struct log_input *input = self->input;
     if (bytes.length == 0)
@@ -144,7 +144,7 @@ static enum err deliver(struct file_source *self, struct slice bytes, struct err
                 control_bytes += c < ' ' && c != '\x1b' && (c < '\a' || c > '\r');
         }
 
-        /* Text may have a few odd bytes: two, and one in 128. */
+        /* Tolerate two control bytes, plus one per 128 bytes. */
         const char *rejection = archive_rejection(bytes);
         if (rejection != NULL)
             return reject(input, rejection, info);
@@ -193,7 +193,7 @@ static enum err decompress_zstd(struct file_source *self, struct err_info *info)
     }
 
     ZSTD_freeDCtx(context);
-    /* After an error code, or in the middle of a frame, `size_hint` is not 0. */
+    /* size_hint is nonzero after an error or in the middle of a frame. */
     self->is_damaged = size_hint != 0;
     return err;
 }
@@ -207,7 +207,7 @@ static int spawn(const char *program, int socket, int errors, pid_t *out) {
     char *const arguments[] = { name, option, NULL };
     text_copy(name, sizeof name, program);
 
-    /* xz needs a little memory besides its window.  Without a locale it complains in English. */
+    /* xz needs some memory beyond its window.  Without a locale, its errors are in English. */
     char *const xz_environment[] = { text_temp("XZ_OPT=--memlimit=%dMiB", WINDOW_MIB_MAX + 2),
                                      NULL };
     char *const *environment = text_equal(program, "xz") ? xz_environment : environ;
@@ -229,12 +229,11 @@ static int spawn(const char *program, int socket, int errors, pid_t *out) {
     return error;
 }
 
-/* The error for the current errno, after no socket could be made. */
 static enum err cannot_decompress(const char *path, struct err_info *info) {
     return err_describe(info, ERR_NO_FD, "cannot unpack %s: %s", path, strerror(errno));
 }
 
-/* Pipes the source through a decompressor, writing and reading in turn so that neither blocks. */
+/* Pipes the source through a decompressor, alternating writes and reads so that neither blocks. */
 static enum err pipe_through(struct file_source *self, const char *program, int errors,
                              struct err_info *info) {
     const char *path = self->input->path;
@@ -269,8 +268,8 @@ static enum err pipe_through(struct file_source *self, const char *program, int 
             consume(self, (size_t)sent);
 
         err = fill(self, 1, info);
-        /* At the end of the source, or if the program takes no more, signal the end of its input
-         * and only read on. */
+        /* At the end of the source, or if the program accepts no more, close its input and keep
+         * reading. */
         sending = !refused && self->pending.length > 0;
         if (!sending)
             (void)shutdown(fd, SHUT_WR);
@@ -290,7 +289,6 @@ static enum err pipe_through(struct file_source *self, const char *program, int 
     return err;
 }
 
-/* Decompresses the source into its input with a program. */
 static enum err decompress_with(struct file_source *self, const char *program,
                                 struct err_info *info) {
     int errors[2];
@@ -299,7 +297,7 @@ static enum err decompress_with(struct file_source *self, const char *program,
 
     enum err err = pipe_through(self, program, errors[1], info);
 
-    /* Only its words tell a window that is too large from a damaged archive. */
+    /* Only the error message distinguishes an oversized window from a damaged archive. */
     char diagnostic[256] = "";
     if (err == ERR_NONE && read(errors[0], diagnostic, sizeof diagnostic - 1) > 0 &&
         strstr(diagnostic, "usage limit reached") != NULL)
@@ -310,7 +308,7 @@ static enum err decompress_with(struct file_source *self, const char *program,
     return err;
 }
 
-/* Reads the source to its end.  The first bytes tell how it is compressed. */
+/* Reads the whole source, detecting the compression from its magic bytes. */
 static enum err decompress(struct file_source *self, struct err_info *info) {
     enum err err = fill(self, MAGIC_BYTES, info);
     if (err != ERR_NONE)
@@ -340,7 +338,7 @@ static enum err decompress(struct file_source *self, struct err_info *info) {
 
 /* ---- one file -------------------------------------------------------------------------------- */
 
-/* Of the notes, tables and settings that lie beside logs. */
+/* Extensions of notes, tables and configuration files that are often stored next to logs. */
 #define OTHER_EXTENSIONS "md csv tsv html yml yaml toml ini conf cfg py sh ring logs "
 
 static bool has_extension(const char *path, const char *extensions) {
@@ -363,8 +361,8 @@ enum err log_files_read_descriptor(struct log_reader *self, const char *path, in
     if (chunks == NULL)
         return logs_no_memory(info);
     if (is_file) {
-        /* Some archives date their files to 1970: believe only the years 2001 to 2191.  The date
-         * serves to guess the year of stamps that have none. */
+        /* The mtime is used to guess missing years.  Some archives set it to 1970, so accept only
+         * 2001 to 2191. */
         const bool is_plausible =
             file.st_mtime > INT64_C(1000000000) && file.st_mtime < INT64_C(7000000000);
         input->modified_us = is_plausible ? file.st_mtime * US_PER_S : 0;
@@ -380,7 +378,7 @@ enum err log_files_read_descriptor(struct log_reader *self, const char *path, in
     free(chunks);
 
     if (err != ERR_NONE) {
-        /* The rest of a folder is still read, so the queues of a refused input are emptied. */
+        /* The rest of the folder is still read, so flush the buffers of a rejected input. */
         struct err_info ignored;
         const bool has_failed = err == ERR_TRACE && log_input_end(input, &ignored) == ERR_NO_MEMORY;
         return has_failed ? logs_no_memory(info) : err;
@@ -389,8 +387,8 @@ enum err log_files_read_descriptor(struct log_reader *self, const char *path, in
     if (source.is_damaged && !source.has_delivered)
         input->rejection = "is a damaged archive";
     input->is_broken = source.is_damaged;
-    /* Count the damage once: in the unfinished last line (`partial`) if there is one, which
-     * log_input_end() then parses as cut off; else by itself. */
+    /* Count the damage once.  If there is an unfinished last line, log_input_end() counts it as
+     * truncated. */
     if (source.is_damaged && input->partial.count > 0)
         input->partial_is_truncated = true;
     else if (source.is_damaged)
@@ -399,14 +397,12 @@ enum err log_files_read_descriptor(struct log_reader *self, const char *path, in
     return log_input_end(input, info);
 }
 
-/* The error for the current errno. */
 static enum err cannot_open(const char *path, struct err_info *info) {
     if (errno == ENOMEM)
         return logs_no_memory(info);
     return err_describe(info, ERR_USAGE, "cannot open %s: %s", path, strerror(errno));
 }
 
-/* Opens a file and reads it as a new input. */
 static enum err read_file(struct log_reader *self, const char *path, struct err_info *info) {
     const int fd = lines_open_waiting(path);
     if (fd < 0)
@@ -418,7 +414,7 @@ static enum err read_file(struct log_reader *self, const char *path, struct err_
 
 /* ---- folders --------------------------------------------------------------------------------- */
 
-/* Records a path that is no log, with the reason, for the report. */
+/* Records that `path` is not a log, with the reason, for the report. */
 static enum err skip(struct log_reader *self, const char *path, const char *reason,
                      struct err_info *info) {
     struct log_input *input = log_input_open(self, path);
@@ -442,7 +438,7 @@ static int by_name(const struct dirent **a, const struct dirent **b) {
     return strcmp((*a)->d_name, (*b)->d_name);
 }
 
-/* Reads all logs in and below a folder, in order of their names.  What is no log is skipped. */
+/* Reads all logs under a folder recursively, in name order.  Skips other files. */
 static enum err read_folder(struct log_reader *self, const char *path, int depth,
                             struct err_info *info) {
     struct dirent **entries;
@@ -472,8 +468,8 @@ static enum err read_folder(struct log_reader *self, const char *path, int depth
         else if (exists && is_regular_file(inner.data) &&
                  !has_extension(inner.data, OTHER_EXTENSIONS))
             err = read_file(self, inner.data, info);
-        /* ERR_USAGE: it was not read, or cannot be opened.  ERR_TRACE: its input has a refusal
-         * already.  Neither ends the reading of the folder. */
+        /* ERR_USAGE: the file was not read or cannot be opened.  ERR_TRACE: its input is already
+         * marked as rejected.  Neither stops the scan of the folder. */
         if (err == ERR_USAGE)
             err = skip(self, inner.data, "is not a log", info);
         if (err == ERR_TRACE)

@@ -1,6 +1,7 @@
-/* Cuts an input's bytes into lines, and finds the origin, time and facts of each.
+/* Splits the bytes of an input into lines, and finds the origin, time and facts of each.
  *
- * A row is the text between two line breaks, and usually one line. */
+ * A row is the text between two newlines.  It usually holds one log line.
+ */
 #include "logs/read/input.h"
 
 #include <stdlib.h>
@@ -22,11 +23,12 @@
 #include "logs/read/string_pool.h"
 #include "logs/read/timestamp.h"
 
-enum { FIRST_SAMPLES = 16 };      /* later, only lines whose number is a power of two */
+/* After these, only lines whose number is a power of two are sampled. */
+enum { FIRST_SAMPLES = 16 };
 enum { ORIGINS_MAX = 256 };       /* per input; any more share one unnamed origin */
-enum { LINES_PER_ROW_MAX = 512 }; /* run together without line breaks */
+enum { LINES_PER_ROW_MAX = 512 }; /* log lines concatenated without newlines */
 
-/* Logs beyond these limits are refused. */
+/* Logs beyond these limits are rejected. */
 enum {
     NAMES_MIB_MAX = 32,
     ALL_ORIGINS_MAX = 10000,
@@ -37,21 +39,20 @@ static int64_t now_us(void) {
     return (int64_t)time(NULL) * US_PER_S;
 }
 
-/* Allocates what parsing needs, the first time.  Returns false if memory runs out. */
+/* Allocates the parser's buffers and tables on first use.  Returns false if memory runs out. */
 static bool prepare(struct log_reader *self) {
     if (self->buffers == NULL)
         self->buffers = malloc(sizeof *self->buffers);
     return self->buffers != NULL && matcher_compile(self->matcher);
 }
 
-/* ---- a line ---------------------------------------------------------------------------------- */
+/* ---- lines ---- */
 
 static inline bool is_origin(const struct origin *origin, struct slice part, struct slice source) {
     return slice_equal(source, (struct slice){ origin->source, origin->source_length }) &&
            slice_equal(part, (struct slice){ origin->file_label, origin->file_label_length });
 }
 
-/* Has the line a stamp, and no word after it? */
 static bool is_lone_timestamp(const struct log_line *line) {
     if (line->timestamp_count != 1 || line->separator_offset == SIZE_MAX ||
         line->source.length > 0 || line->is_damaged)
@@ -63,8 +64,8 @@ static bool is_lone_timestamp(const struct log_line *line) {
     return *at == '\0';
 }
 
-/* Erlang writes the timestamp of a message on the line above it.  Returns true for such a line, and
- * gives its timestamp to the next. */
+/* Erlang writes a message's timestamp on the preceding line.  Returns true for such a line, and
+ * applies its timestamp to the next line. */
 static bool carry_lone_timestamp(struct log_input *self, struct log_line *line) {
     if (is_lone_timestamp(line)) {
         self->lone_timestamp = line->timestamps[0];
@@ -77,7 +78,8 @@ static bool carry_lone_timestamp(struct log_input *self, struct log_line *line) 
     return false;
 }
 
-/* Does this file name exactly one host so far?  Scripts add lines without one to such a log. */
+/* Returns true if the file has named exactly one host so far.  Scripts may append lines without a
+ * host to such a log. */
 static bool has_one_host(const struct log_input *self, const char *part) {
     size_t hosts = 0;
     LIST_EACH (const struct origin, origin, &self->origins)
@@ -85,8 +87,8 @@ static bool has_one_host(const struct log_input *self, const char *part) {
     return hosts == 1;
 }
 
-/* Finds or adds the line's origin: which of the processes in this input wrote it.  A line without
- * stamp and host continues the previous one.  Returns NULL if memory runs out. */
+/* Finds or adds the line's origin, the process that wrote it.  A line without timestamp and host
+ * has the origin of the previous line.  Returns NULL if memory runs out. */
 static struct origin *origin_of(struct log_input *self, const struct log_line *line) {
     struct slice part = line->file_label.length > 0 ? line->file_label : slice_of(self->tail_file);
     struct slice source = line->source;
@@ -98,13 +100,13 @@ static struct origin *origin_of(struct log_input *self, const struct log_line *l
         if (is_origin(last, part, continues ? slice_of(last->source) : source))
             return last;
 
-        /* In a log without prefixes, an apparent one is a table row or a file name. */
+        /* In a log without prefixes, an apparent prefix is really a table row or a file name. */
         if (line->timestamp_count == 0 && count == 1 && last->builder.has_timestamp &&
             last->file_label_length + last->source_length == 0 && *self->tail_file == '\0')
             return last;
     }
 
-    /* Look for it; if there is no space for another, then for the unnamed one. */
+    /* Search for the origin.  If the table is full, fall back to the unnamed origin. */
     for (int tries = count < ORIGINS_MAX ? 1 : 2; tries-- > 0;) {
         for (self->last_origin = 0; self->last_origin < count; self->last_origin++) {
             struct origin *origin = &self->origins.data[self->last_origin];
@@ -132,7 +134,7 @@ static struct origin *origin_of(struct log_input *self, const struct log_line *l
     return &self->origins.data[count];
 }
 
-/* Finds the `matches` of a line.  Returns false if memory runs out. */
+/* Fills self->matches for `line`.  Returns false if memory runs out. */
 static bool match_line(struct log_reader *self, const struct log_line *line) {
     self->matches.count = 0;
     self->matched_text.count = 0;
@@ -147,8 +149,8 @@ static bool match_line(struct log_reader *self, const struct log_line *line) {
     return !matcher_has_failed(self->matcher);
 }
 
-/* Hands the matches of a line to a builder.  If one names the writer, so do the others of its
- * system.  Returns false if memory runs out. */
+/* Passes the matches of a line to `builder`.  A {me} captured by one match is copied to the other
+ * matches of the same system.  Returns false if memory runs out. */
 static bool store_matches(struct log_input *self, const struct log_line *line, bool has_time,
                           struct builder *builder) {
     struct log_reader *reader = self->reader;
@@ -173,12 +175,12 @@ static bool store_matches(struct log_input *self, const struct log_line *line, b
     return true;
 }
 
-/* Dates a parsed line, matches it against the rules, and hands it to its origin's builder.  May set
- * line->rest.  Returns false if memory runs out. */
+/* Resolves the time of a parsed line, matches it against the rules, and passes it to its origin's
+ * builder.  May set line->rest.  Returns false if memory runs out. */
 static bool process_line(struct log_input *self, struct log_line *line) {
     struct log_reader *reader = self->reader;
-    /* Tail's header names the file of the lines that follow.  Neither it nor a tool's remark is
-     * a line of the log, and `tail_file` is NULL only if memory ran out. */
+    /* A header from tail names the file of the following lines.  Headers and tool markers are not
+     * log lines.  `tail_file` is NULL only if memory ran out. */
     if (line->kind == LINE_TAIL_HEADER)
         self->tail_file = pool_intern(&reader->pool, line->file_label);
     if (line->kind != LINE_MESSAGE)
@@ -204,12 +206,12 @@ static bool process_line(struct log_input *self, struct log_line *line) {
     if (has_timestamp && self->samples.count == 0)
         self->first_us = at.from_us;
 
-    /* Keep a few lines, by which a copy of this input is recognised. */
+    /* Sample a few lines, to detect duplicates of this input. */
     const uint64_t number = self->lines - self->lines_without_time;
     if (has_timestamp && !line->is_damaged &&
         (number <= FIRST_SAMPLES || (number & (number - 1)) == 0)) {
         const struct timestamp *timestamp = line->timestamps;
-        /* Its stamp leaves out the year, which may be guessed differently for a copy. */
+        /* Omit the year, which may be guessed differently for a duplicate. */
         const struct sample sample = { pool_intern(&reader->pool, line->text),
                                        (timestamp->month * 31 + timestamp->day) * US_PER_DAY +
                                            timestamp->day_us };
@@ -220,7 +222,7 @@ static bool process_line(struct log_input *self, struct log_line *line) {
     if (!match_line(reader, line))
         return false;
 
-    /* Another line may begin in the middle of this one, and a match may belong to that. */
+    /* Another line may start in the middle of this one, and the match may belong to that line. */
     const char *splice = reader->matches.count > 0 ? line_find_embedded(line) : NULL;
     if (splice != NULL) {
         line->rest = slice_between(splice, line->plain.data + line->plain.length);
@@ -237,9 +239,8 @@ static bool process_line(struct log_input *self, struct log_line *line) {
     return store_matches(self, line, has_timestamp, &origin->builder);
 }
 
-/* Parses a row, the text between two line breaks, which may hold several lines.  `is_truncated`:
- * its end is missing.  After a power cut, NULs stand for lost data and separate lines.  Returns
- * false if memory runs out. */
+/* Parses a row, which may hold several log lines.  After a power loss, NULs replace lost data and
+ * separate lines.  Returns false if memory runs out. */
 static bool parse_row(struct log_input *self, struct slice row, bool is_truncated) {
     const char *at = row.data, *end = row.data + row.length;
     while (at < end) {
@@ -280,11 +281,11 @@ struct fragment {
     bool is_stderr, is_last;
 };
 
-/* Is the row in the kubelet's format, `STAMP stderr P text`?  If so, fills in `out`.  The last
- * fragment of a line has F in place of P. */
+/* Returns true and fills `out` if the row has the kubelet's format, `TIMESTAMP stderr P text`.  The
+ * last fragment of a line has F instead of P. */
 static bool is_cri_fragment(struct slice row, struct fragment *out) {
     enum { SECONDS_END = 19, TIMESTAMP_BYTES_MAX = 35, TAG_BYTES = 9 };
-    /* The stamp is as in 2024-03-05T10:00:00, and the tag as in " stderr P". */
+    /* The timestamp looks like 2024-03-05T10:00:00, and the tag like " stderr P". */
     if (row.length < SECONDS_END + TAG_BYTES || row.data[10] != 'T')
         return false;
 
@@ -302,9 +303,10 @@ static bool is_cri_fragment(struct slice row, struct fragment *out) {
     return true;
 }
 
-/* Is the row a fragment in Docker's format, `{"log":"text","stream":"stderr",…`?  If so, fills
- * in `out`.  The last fragment ends with an escaped line break.  Docker splits at 16 KiB, so a
- * shorter text without one is complete, too: a collector has stripped it. */
+/* Returns true and fills `out` if the row is a fragment in Docker's format,
+ * `{"log":"text","stream":"stderr",…`.  The last fragment ends with an escaped newline.  Docker
+ * splits at 16 KiB, so a shorter text without the newline is also complete (a collector stripped
+ * it). */
 static bool is_docker_fragment(const struct log_input *self, struct slice row,
                                struct fragment *out) {
     enum { SPLIT_BYTES = 16384, START_BYTES = 8 };
@@ -317,7 +319,7 @@ static bool is_docker_fragment(const struct log_input *self, struct slice row,
         return false;
 
     const char *text = row.data + START_BYTES;
-    /* The last byte is left out, so that one follows "std": the `e` of stderr or the `o` of
+    /* Exclude the last byte, so that "std" is always followed by the `e` of stderr or the `o` of
      * stdout. */
     const char *end = slice_find(slice_between(text, row.data + row.length - 1), slice_of(stream));
     if (end == NULL)
@@ -345,8 +347,8 @@ static bool process_joined(struct log_input *self, struct split_line *line, bool
 }
 
 /* Parses a row, or collects it if it is a fragment of a line that a container runtime has split.
- * Fragments are joined into one row, which has the prefix of the first and the suffix of the
- * last.  `is_truncated` says that the row's end is missing.  Returns false if memory runs out. */
+ * The joined row has the prefix of the first fragment and the suffix of the last.  Returns false if
+ * memory runs out. */
 static bool process_row(struct log_input *self, struct slice row, bool is_truncated) {
     struct fragment fragment;
     self->line_no++;
@@ -360,8 +362,8 @@ static bool process_row(struct log_input *self, struct slice row, bool is_trunca
     if (is_first)
         line->line_no = self->line_no;
 
-    /* Copy the fragment's text; of the first also what precedes it, and of the last what
-     * follows.  One byte beyond LOG_LINE_BYTES lets parse_row() see that the line is too long. */
+    /* Copy the fragment's text, plus the prefix of the first fragment and the suffix of the last.
+     * One byte beyond LOG_LINE_BYTES lets parse_row() detect an overlong line. */
     const struct slice ending = fragment.is_last ? row : fragment.text;
     for (const char *at = is_first ? row.data : fragment.text.data;
          at < ending.data + ending.length && line->bytes.count <= LOG_LINE_BYTES; at++) {
@@ -390,7 +392,6 @@ static bool buffer_partial(struct log_input *self, const char *at, const char *e
     return true;
 }
 
-/* Takes the buffered bytes as a row.  Returns false if memory runs out. */
 static bool process_partial(struct log_input *self) {
     const struct slice row = { self->partial.count > 0 ? self->partial.data : "",
                                self->partial.count };
@@ -400,7 +401,8 @@ static bool process_partial(struct log_input *self) {
     return process_row(self, row, is_truncated);
 }
 
-/* Checks what grows with the variety of the lines.  A small archive can hold any number of them. */
+/* Limits the tables that grow with the number of distinct lines, which even a small archive can
+ * make huge. */
 static enum err check_limits(const struct log_input *self, struct err_info *info) {
     if (self->reader->pool.name_bytes > (size_t)NAMES_MIB_MAX << 20)
         return err_describe(info, ERR_BUDGET,
@@ -450,7 +452,7 @@ enum err log_input_feed(struct log_input *self, const char *bytes, size_t length
 
 enum err log_input_end(struct log_input *self, struct err_info *info) {
     bool ok = self->partial.count == 0 || process_partial(self);
-    /* A split line whose last fragment never came is cut off. */
+    /* A split line whose last fragment never arrived counts as truncated. */
     ok = ok && process_joined(self, &self->split[0], true) &&
          process_joined(self, &self->split[1], true);
     self->has_ended = true;
@@ -461,7 +463,7 @@ enum err log_input_end(struct log_input *self, struct err_info *info) {
     return ok ? ERR_NONE : logs_no_memory(info);
 }
 
-/* ---- the input ------------------------------------------------------------------------------- */
+/* ---- opening ---- */
 
 struct log_input *log_input_open(struct log_reader *self, const char *path) {
     struct log_input *input = calloc(1, sizeof *input);
@@ -478,7 +480,7 @@ struct log_input *log_input_open(struct log_reader *self, const char *path) {
     return NULL;
 }
 
-/* ---- one line, explained --------------------------------------------------------------------- */
+/* ---- explain --line ---- */
 
 enum err log_input_explain(struct log_reader *self, const char *line, struct parsed_line_info *out,
                            struct err_info *info) {
@@ -496,7 +498,7 @@ enum err log_input_explain(struct log_reader *self, const char *line, struct par
     struct log_line read;
     line_read(self->buffers, matcher_writer_keys(self->matcher), loaded, &read);
 
-    /* No earlier line tells of year or zone, and none has to move by shift_us. */
+    /* There are no earlier lines to supply a year or zone, or to be shifted. */
     struct date_state dates = { .modified_us = now_us() };
     int64_t shift_us;
     out->has_timestamp =

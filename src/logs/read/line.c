@@ -1,10 +1,11 @@
-/* Splits one log line into its source, its time stamps and its message.  The line may be JSON,
- * and may be wrapped by syslog, journald, a container runtime, grep or tail.
+/* Splits one log line into its source, its timestamps and its message.  The line may be JSON, and
+ * may be wrapped by syslog, journald, a container runtime, grep or tail.
  *
- * A wrapper is what a tool puts around a program's line, often with a stamp of its own.  A record
- * is a line in JSON; its fields other than the message and the time are flattened into pairs, "
- * key=value key=value".  The resulting `text` is what the patterns of the rules are matched
- * against; in a plain line a `|` takes the place of the stamp. */
+ * A wrapper is the text that a tool adds around a program's line, often with another timestamp.  A
+ * record is a line in JSON.  Its fields other than message and time are flattened to " key=value
+ * key=value".  Patterns are matched against the resulting `text`, in which a `|` replaces the
+ * timestamp of a plain line.
+ */
 #include "logs/read/line.h"
 
 #include <stddef.h>
@@ -30,15 +31,15 @@ struct record {
     struct timestamp timestamp;
     struct slice message; /* unescaped */
     struct slice pairs;   /* everything else but the time: " key=value key=value" */
-    bool wraps;           /* the message is another program's line: docker's, journald's */
-    bool may_wrap; /* its key is "message" or "line", which programs and collectors both use */
-    struct slice host, tag, pid; /* who wrote it, as far as it says so */
+    bool wraps;           /* the message is another program's line, as in Docker and journald */
+    bool may_wrap; /* the key is "message" or "line", which both programs and collectors use */
+    struct slice host, tag, pid; /* the writer, if the record names it */
     const char *end;             /* NULL: truncated or malformed */
 };
 
 struct json_line_parser {
-    const char *at; /* the next byte to read */
-    char *to;       /* the end of the pairs written so far */
+    const char *at;
+    char *to; /* the end of the pairs written so far */
     struct record_buffers *buffers;
     struct record *out;
     const char *writer_keys; /* as for line_read() */
@@ -55,9 +56,9 @@ static inline size_t copy_plain(const char *at, char *to) {
 #if __BYTE_ORDER__ == __ORDER_BIG_ENDIAN__
         bytes = __builtin_bswap64(bytes);
 #endif
-        /* The lowest bit set is in the first quote, backslash or NUL.  The XOR makes the wanted
-         * byte 0, subtracting 1 from 0 sets its top bit, and ~bytes leaves out the bytes that
-         * are not ASCII. */
+        /* The lowest set bit is in the first quote, backslash or NUL.  The XOR turns the target
+         * byte into 0, subtracting 1 from 0 sets its top bit, and ~bytes excludes non-ASCII
+         * bytes. */
         const uint64_t ones = UINT64_C(0x0101010101010101);
         const uint64_t quotes = bytes ^ ones * '"', slashes = bytes ^ ones * '\\';
         const uint64_t special =
@@ -67,7 +68,6 @@ static inline size_t copy_plain(const char *at, char *to) {
     }
 }
 
-/* Does an escape of the form \uXXXX begin here? */
 static bool is_unicode_escape(const char *at) {
     return at[0] == '\\' && at[1] == 'u' && strspn(at + 2, "0123456789abcdefABCDEF") >= 4;
 }
@@ -121,7 +121,6 @@ static inline char *copy_string(struct json_line_parser *self, char *to) {
 
 /* ---- values ---------------------------------------------------------------------------------- */
 
-/* Consumes this character, and any blanks before it, if it is next. */
 static bool consume(struct json_line_parser *self, char c) {
     if (*self->at != c)
         self->at = skip_blanks(self->at);
@@ -131,14 +130,13 @@ static bool consume(struct json_line_parser *self, char c) {
     return true;
 }
 
-/* Objects, arrays and values call each other; `depth` counts how deeply they are nested. */
 static bool read_members(struct json_line_parser *self, int depth);
 static bool read_value(struct json_line_parser *self, struct slice key, int depth);
 
 /* Reads a JSON array, after its `[`, into the pairs.  Repeats the key for each item, as long as
  * that leaves space for a whole line.  Returns false if it is truncated or malformed. */
 static bool read_list(struct json_line_parser *self, struct slice key, int depth) {
-    /* Keep a copy of the key, cut if need be: an item that is an object overwrites it. */
+    /* Copy the key, truncated if necessary, because an item that is an object overwrites it. */
     char name[64];
     if (key.length > sizeof name)
         key.length = sizeof name;
@@ -158,9 +156,9 @@ static bool read_list(struct json_line_parser *self, struct slice key, int depth
     return consume(self, ']');
 }
 
-/* Reads a JSON value and appends " key=value" to the pairs; objects and arrays are flattened.
- * The key has been copied there already, one byte past their end.  Returns false, and drops the
- * value, if it is truncated or nested too deeply. */
+/* Reads a JSON value and appends " key=value" to the pairs.  Objects and arrays are flattened.  The
+ * key is already in place, one byte past the end of the pairs.  Returns false and drops the value
+ * if it is truncated or nested too deeply. */
 static bool read_value(struct json_line_parser *self, struct slice key, int depth) {
     char *to = self->to + 1 + key.length;
     self->at = skip_blanks(self->at);
@@ -181,7 +179,7 @@ static bool read_value(struct json_line_parser *self, struct slice key, int dept
             *to++ = *self->at++;
     }
 
-    /* A value at the very end of the line may be incomplete, for at least a `}` must follow. */
+    /* A value at the very end of the line may be incomplete, since at least a `}` must follow. */
     if (to == NULL || *self->at == '\0')
         return false;
 
@@ -218,7 +216,8 @@ static bool read_message(struct json_line_parser *self) {
     return whole;
 }
 
-/* Is this JSON string only a number?  "line" may be Loki's message, or a place in source code. */
+/* Returns true if the JSON string holds only digits.  "line" may be Loki's message or a source line
+ * number. */
 static bool is_number(const char *string) {
     return *skip_digits(string + 1) == '"';
 }
@@ -226,7 +225,8 @@ static bool is_number(const char *string) {
 #define IS(key, word)                                                                              \
     ((key).length == sizeof(word) - 1 && memcmp((key).data, word, (key).length) == 0)
 
-/* Does this field hold another program's line, as Docker's "log" and journald's "MESSAGE" do? */
+/* Returns true if the field holds another program's line, like Docker's "log" and journald's
+ * "MESSAGE". */
 static inline bool is_wrapping_key(struct slice key) {
     return IS(key, "log") || IS(key, "MESSAGE") || IS(key, "textPayload") || IS(key, "_raw");
 }
@@ -249,7 +249,7 @@ static inline bool is_time_key(struct slice key) {
  * Returns false if it is truncated or malformed. */
 static bool read_top_value(struct json_line_parser *self, struct slice key) {
     struct record *out = self->out;
-    /* Only the first field that can be the message is taken as such. */
+    /* The first eligible field is the message. */
     self->at = skip_blanks(self->at);
     if (out->message.data == NULL &&
         (*self->at == '"' || (*self->at == '[' && IS(key, "MESSAGE"))) && is_message_key(key) &&
@@ -264,7 +264,7 @@ static bool read_top_value(struct json_line_parser *self, struct slice key) {
     char *pair = self->to;
     if (!read_value(self, key, 1))
         return false;
-    if (is_string) { /* who wrote it */
+    if (is_string) {
         const struct slice value = slice_between(key.data + key.length + 1, self->to);
         if (IS(key, "_HOSTNAME") || slice_in_list(key, self->writer_keys))
             out->host = value;
@@ -310,7 +310,6 @@ static bool read_members(struct json_line_parser *self, int depth) {
     return consume(self, '}');
 }
 
-/* Parses the JSON record at `at`, a `{` in a loaded line. */
 static void record_read(const char *at, const char *writer_keys, struct record_buffers *buffers,
                         struct record *out) {
     struct json_line_parser json_parser = { at + 1, buffers->pairs, buffers, out, writer_keys };
@@ -322,15 +321,15 @@ static void record_read(const char *at, const char *writer_keys, struct record_b
 
 enum {
     NAME_BYTES_MAX = 253,  /* the longest name in the DNS */
-    LABEL_BYTES_MAX = 100, /* a label is a word before a stamp, such as "[main]" or "INFO" */
-    OUTER_LABELS = 3,      /* so many may precede the first stamp of a line */
-    INNER_LABELS = 1,      /* so many may precede a further stamp */
+    LABEL_BYTES_MAX = 100, /* a label is a word before a timestamp, such as "[main]" or "INFO" */
+    OUTER_LABELS = 3,      /* labels allowed before the first timestamp */
+    INNER_LABELS = 1,      /* labels allowed before each later timestamp */
 };
 
 /* ---- loading a line -------------------------------------------------------------------------- */
 
-/* Removes colours, a byte order mark and trailing blanks in place, hides passwords, and zeroes the
- * slack after the text. */
+/* Removes color codes, a byte order mark and trailing blanks in place, masks passwords, and zeroes
+ * the padding. */
 static inline struct slice sanitize(char *at, char *end, bool may_have_colors) {
     char *to = may_have_colors ? memchr(at, '\x1b', (size_t)(end - at)) : NULL;
     if (to != NULL) {
@@ -374,7 +373,7 @@ static char *undouble_quotes(char *line, char *end) {
 }
 
 struct slice line_load(struct line_buffers *buffers, struct slice bytes, bool may_have_colors) {
-    /* Searching the copy would have to wait until it is written. */
+    /* Search the source: reading the fresh copy would wait for the stores to complete. */
     const bool has_escape = may_have_colors && memchr(bytes.data, '\x1b', bytes.length) != NULL;
     memcpy(buffers->line, bytes.data, bytes.length);
     return sanitize(buffers->line, undouble_quotes(buffers->line, buffers->line + bytes.length),
@@ -400,7 +399,7 @@ static const char *skip_path(const char *at) {
     return at;
 }
 
-/* Is it a level of severity, such as "WARN" or "E"? */
+/* Returns true for a severity level such as "WARN" or "E". */
 static bool word_is_level(struct slice word) {
     static const char *const levels[] = { "err",     "inf",    "wrn",    "dbg",    "log",
                                           "info",    "warn",   "crit",   "note",   "error",
@@ -419,7 +418,6 @@ static bool word_is_level(struct slice word) {
     return false;
 }
 
-/* Has it letters but no digit, like a word of a sentence? */
 static bool is_plain_word(struct slice word) {
     bool has_letter = false;
     for (size_t i = 0; i < word.length; i++) {
@@ -433,8 +431,8 @@ static bool is_plain_word(struct slice word) {
 
 /* ---- prefixes added by tools ----------------------------------------------------------------- */
 
-/* Does the text before a colon look like the path of a log, as grep puts it before a line?  The
- * colon and the rest of the line follow `path` in memory. */
+/* Returns true if `path` looks like the log file name that grep puts before a line.  The colon and
+ * the rest of the line must follow `path` in memory. */
 static bool is_file(struct slice path) {
     const char *slash = memrchr(path.data, '/', path.length), *end = path.data + path.length;
     const char *at = slash != NULL ? slash + 1 : path.data;
@@ -478,10 +476,10 @@ static const char *context_hyphen(struct slice word) {
     return is_date ? NULL : at;
 }
 
-/* Does a date such as "2024-03-05T" begin here?  LOG_PADDING_BYTES must be readable after the line.
- */
+/* Returns true if a date such as "2024-03-05T" starts at `at`.  LOG_PADDING_BYTES must be readable
+ * after the line. */
 static bool is_date(const char *at) {
-    /* The digits of "0000-00-00T", of which the first is the lowest bit. */
+    /* The digit positions in "0000-00-00T", lowest bit first. */
     enum { DATE_BYTES = 11, DIGIT_BITS = 0x36F };
     const byte_vector bytes = vector_at(at);
     const unsigned digits = vector_bits((byte_vector)((bytes >= '0') & (bytes <= '9')));
@@ -490,7 +488,7 @@ static bool is_date(const char *at) {
 }
 
 /* Skips kubectl's `[pod/NAME/CONTAINER] `, docker compose's `NAME  | ` or grep's `FILE:`, and
- * notes the names in out->source and out->part.  Returns where the line proper begins. */
+ * stores the names in out->source and out->file_label.  Returns the end of the prefix. */
 static const char *skip_prefix(const char *at, struct log_line *out) {
     if (*at == '[' && text_starts_with(at, "[pod/")) {
         const char *name = at + strlen("[pod/"), *end = skip_path(name);
@@ -529,9 +527,10 @@ static const char *skip_prefix(const char *at, struct log_line *out) {
     return end + 1;
 }
 
-/* ---- finding a stamp ------------------------------------------------------------------------- */
+/* ---- finding a timestamp ---- */
 
-/* Can a stamp follow this start of a word: `[`, `time="`, `<34>`, `12:`, a tag? */
+/* Returns true if a timestamp can follow this start of a word: `[`, `time="`, `<34>`, `12:` or a
+ * tag. */
 static bool can_precede_timestamp(struct slice start) {
     const char last = start.data[start.length - 1];
     if (last == '"' || last == '\'')
@@ -555,16 +554,16 @@ struct found_timestamp {
     const char *start, *end;
 };
 
-/* Looks for a stamp that begins within `word`, and returns whether there is one; `out` then has
- * its bounds.  Otherwise out->end is the end of the word.  A time of day without a date counts
- * only at the beginning of the `first` word, for elsewhere it is part of a message. */
+/* Returns true if a timestamp starts within `word`, and stores its bounds in `out`.  Otherwise sets
+ * out->end to the end of the word.  A bare time of day counts only at the start of the `first`
+ * word, since elsewhere it is part of the message. */
 static bool timestamp_in_word(const char *word, bool first, struct timestamp *timestamp,
                               struct found_timestamp *out) {
     const char *at = word;
     for (; *at != '\0' && !is_blank(*at) && at - word < LABEL_BYTES_MAX; at++) {
         if (*at == '{')
             break;
-        /* A stamp begins with a digit or a capital, as "Mar  5" does. */
+        /* A timestamp starts with a digit or a capital, as in "Mar  5". */
         if (!is_digit(*at) && !is_upper(*at))
             continue;
         if (at > word && !can_precede_timestamp(slice_between(word, at)))
@@ -581,8 +580,8 @@ static bool timestamp_in_word(const char *word, bool first, struct timestamp *ti
     return false;
 }
 
-/* Looks for a stamp at `at` or after a few labels, and returns whether there is one.  More labels
- * may precede the `outermost` stamp of a line. */
+/* Returns true if there is a timestamp at `at` or after a few labels.  More labels are allowed
+ * before the `outermost` timestamp. */
 static bool find_timestamp(const char *at, bool outermost, struct timestamp *timestamp,
                            struct found_timestamp *out) {
     out->start = at;
@@ -599,11 +598,11 @@ static bool find_timestamp(const char *at, bool outermost, struct timestamp *tim
             return true;
     }
 
-    /* Every other stamp has a colon, and most lines of a stack trace have none. */
+    /* All other timestamps contain a colon, and most lines of a stack trace do not. */
     if (!is_digit(*at) && strchr(at, ':') == NULL)
         return false;
 
-    /* A process and its role, "12:M ", are so common a label that it is passed at once. */
+    /* Fast path for a common label: a process id and role, "12:M ". */
     const char *colon = skip_digits(at);
     const bool has_process = *colon == ':' && is_upper(colon[1]) && colon[2] == ' ';
     if (has_process)
@@ -620,7 +619,7 @@ static bool find_timestamp(const char *at, bool outermost, struct timestamp *tim
         if (labels == (outermost ? OUTER_LABELS : INNER_LABELS))
             return false;
 
-        /* Only labels may precede a stamp, not the words of a sentence. */
+        /* Only labels may precede a timestamp, not ordinary words. */
         const char last = word.data[word.length - 1];
         const struct slice label = { word.data, word.length - (last == ':' && word.length > 1) };
         if (*label.data != '[' && last != ']' && is_plain_word(label) &&
@@ -631,13 +630,12 @@ static bool find_timestamp(const char *at, bool outermost, struct timestamp *tim
     }
 }
 
-/* Returns the end of the Kubernetes name that begins at `at`. */
 static const char *skip_dns_label(const char *at) {
     return is_lower(*at) ? at + strspn(at, "abcdefghijklmnopqrstuvwxyz0123456789-") : at;
 }
 
-/* Does the name end as Kubernetes ends that of a pod: with an ordinal, or with five characters of
- * its alphabet for generated names? */
+/* Returns true if `name` ends like a Kubernetes pod name: with an ordinal, or with a generated
+ * suffix of five characters. */
 static bool is_pod(struct slice name) {
     const char *hyphen = memrchr(name.data, '-', name.length), *end = name.data + name.length;
     if (hyphen == NULL || hyphen + 1 == end)
@@ -649,26 +647,24 @@ static bool is_pod(struct slice name) {
 
 /* ---- wrappers: syslog, journald, container runtimes ------------------------------------------ */
 
-/* Parser state for one line. */
 struct parser {
     struct line_buffers *buffers;
     struct log_line *out;
     const char *writer_keys;
-    struct slice before;         /* the text between the last two stamps */
-    const char *after_timestamp; /* the end of the last stamp, or the start of the line */
-    const char *at;              /* where to look for the next stamp or record */
+    struct slice before;         /* the text between the last two timestamps */
+    const char *after_timestamp; /* the end of the last timestamp, or the start of the line */
+    const char *at;              /* where to look for the next timestamp or record */
     const char *end;
     bool unwrapped; /* the text is now in the `wrapped` buffer */
 };
 
-/* Notes who wrote the line, unless an outer wrapper has said so. */
 static void set_source(struct parser *self, struct slice name) {
     if (self->out->source.length == 0)
         self->out->source = name;
 }
 
-/* Notes the host in a header with padded columns, such as Pacemaker's: ` HOST TAG  [PID] (`,
- * ` [PID] HOST  TAG: ` or ` [PID] HOST TAG LEVEL`. */
+/* Takes the host from a header with padded columns, such as Pacemaker's: ` HOST TAG  [PID] (`, `
+ * [PID] HOST  TAG: ` or ` [PID] HOST TAG LEVEL`. */
 static void parse_padded_host(struct parser *self) {
     const char *host = skip_blanks(self->at);
     const bool pid_first = *host == '[' && text_starts_with(skip_digits(host + 1), "] ");
@@ -685,21 +681,21 @@ static void parse_padded_host(struct parser *self) {
         set_source(self, name);
 }
 
-/* Passes what syslog puts after its stamp, if that follows: ` HOST TAG[PID]: `, perhaps with
+/* Skips the syslog header after a timestamp, if present: ` HOST TAG[PID]: `, optionally with
  * `daemon.info` before the tag. */
 static void skip_syslog_header(struct parser *self, struct timestamp *timestamp) {
     const char *host = self->at + 1, *host_end = skip_name(host);
     if (*self->at != ' ' || host_end == host)
         return;
 
-    /* People who hide the names of their hosts also write "node#2". */
+    /* Anonymized logs may have hosts like "node#2". */
     if (*host_end == '#' && is_digit(host_end[1]))
         host_end = skip_name(host_end + 1);
     if (*host_end != ' ')
         return;
 
     const char *tag = host_end + 1, *end = skip_path(tag);
-    /* After a stamp in syslog's own style, a word with a dot is the facility and level, and the tag
+    /* After a syslog-style timestamp, a word with a dot is the facility and level, and the tag
      * follows. */
     if (*end == ' ' && timestamp->form == TIMESTAMP_SYSLOG &&
         memchr(tag, '.', (size_t)(end - tag)) != NULL) {
@@ -714,8 +710,8 @@ static void skip_syslog_header(struct parser *self, struct timestamp *timestamp)
     const bool has_pid = end > tag && *end == '[' && *skip_digits(end + 1) == ']';
     if (has_pid)
         end = skip_digits(end + 1) + 1;
-    /* After a stamp in any other style, only a PID tells the header from a message.  A level in
-     * the place of the host shows that it is none. */
+    /* After other timestamps, only a PID distinguishes the header from a message.  A level in place
+     * of the host means that it is not a header. */
     if (end == tag || *end != ':' || (end[1] != ' ' && end[1] != '\0') ||
         (!has_pid && timestamp->form != TIMESTAMP_SYSLOG) ||
         word_is_level(slice_between(host, host_end)))
@@ -726,8 +722,7 @@ static void skip_syslog_header(struct parser *self, struct timestamp *timestamp)
     self->at = end + 1;
 }
 
-/* Copies at most `max_bytes` bytes of the text to `to`, without a NUL, and returns the end of the
- * copy. */
+/* Copies at most `max_bytes` of `text` to `to`, without a NUL.  Returns the end of the copy. */
 static char *append(char *to, struct slice text, size_t max_bytes) {
     const size_t length = text.length < max_bytes ? text.length : max_bytes;
     if (length > 0)
@@ -735,9 +730,8 @@ static char *append(char *to, struct slice text, size_t max_bytes) {
     return to + length;
 }
 
-/* Makes the parser continue in the line that a record carries as its message.  That line is
- * copied behind its sender in syslog's style, "HOST TAG[PID]: ", so that rules see the same text
- * either way. */
+/* Continues parsing in the line that `record` carries as its message.  That line gets a
+ * syslog-style prefix, "HOST TAG[PID]: ", so that rules see the same text for both formats. */
 static void unwrap(struct parser *self, const struct record *record) {
     char *start = self->buffers->wrapped, *to = start;
     to = append(to, record->host, NAME_BYTES_MAX);
@@ -771,11 +765,11 @@ static struct slice next_header_field(const char **at) {
     return slice_is(slice_between(word, *at), "-") ? (struct slice){ 0 } : slice_between(word, *at);
 }
 
-/* If the stamp just read is that of `<34>1 STAMP HOST TAG PID ID [DATA] MESSAGE` (RFC 5424),
- * continues in the message and returns true. */
+/* If the timestamp just read belongs to `<34>1 TIMESTAMP HOST TAG PID ID [DATA] MESSAGE` (RFC
+ * 5424), continues in the message and returns true. */
 static bool unwrap_rfc5424(struct parser *self) {
     const struct slice before = self->before;
-    /* `before` must be at least "<0>1 ".  A line is unwrapped only once, for there is one
+    /* `before` must be at least "<0>1 ".  A line is unwrapped only once, because there is only one
      * buffer. */
     if (self->unwrapped || before.length < 5 || *before.data != '<' ||
         !text_starts_with(skip_digits(before.data + 1), ">1 "))
@@ -800,15 +794,14 @@ static bool unwrap_rfc5424(struct parser *self) {
     return true;
 }
 
-/* Looks for the next stamp where the known formats have one. */
+/* Looks for the next timestamp at the positions that known formats use. */
 static bool find_next_timestamp(const struct parser *self, struct timestamp *timestamp,
                                 struct found_timestamp *found) {
     const struct log_line *out = self->out;
 
-    /* Unless the previous stamp looks like a wrapper's, a quick check decides whether to go on.
-     * A wrapper's is in syslog's style, or has a zone and microseconds, as a container runtime's
-     * has.  After any other, a further stamp must have a digit in its first two bytes, or follow a
-     * tag. */
+    /* Fast rejection, unless the previous timestamp looks like a wrapper's (syslog style, or zone
+     * and microseconds as from a container runtime).  Otherwise a further timestamp must have a
+     * digit in its first two bytes or follow a tag. */
     if (out->timestamp_count > 0 && !self->unwrapped && self->at == self->after_timestamp &&
         timestamp[-1].form != TIMESTAMP_SYSLOG &&
         !(timestamp[-1].has_zone && timestamp[-1].resolution_us == 1)) {
@@ -821,8 +814,7 @@ static bool find_next_timestamp(const struct parser *self, struct timestamp *tim
     return find_timestamp(self->at, out->timestamp_count == 0, timestamp, found);
 }
 
-/* Reads the next stamp, and passes the header of the wrapper that it belongs to.  Returns false if
- * there is none. */
+/* Reads the next timestamp and skips the header of its wrapper.  Returns false if there is none. */
 static inline bool consume_timestamp(struct parser *self) {
     struct log_line *out = self->out;
     struct timestamp *timestamp = &out->timestamps[out->timestamp_count];
@@ -852,7 +844,7 @@ static inline bool consume_timestamp(struct parser *self) {
 
 /* ---- records --------------------------------------------------------------------------------- */
 
-/* The record that starts here, possibly after a line number from `grep -n`; or NULL. */
+/* Returns the record that starts at `at`, possibly after a line number from `grep -n`, or NULL. */
 static inline const char *record_at(const char *at) {
     at = skip_blanks(at);
     if (is_digit(*at) && *skip_digits(at) == ':')
@@ -860,8 +852,8 @@ static inline const char *record_at(const char *at) {
     return *at == '{' && *skip_blanks(at + 1) == '"' ? at : NULL;
 }
 
-/* Skips stern's `POD CONTAINER ` as skip_prefix() does.  No punctuation sets these words off, so
- * they count only before a timestamp or a record. */
+/* Skips stern's `POD CONTAINER ` like skip_prefix().  This prefix has no delimiter, so it is
+ * recognized only before a timestamp or a record. */
 static const char *skip_pod_prefix(const char *at, struct log_line *out) {
     const struct slice pod = slice_between(at, skip_dns_label(at));
     if (at[pod.length] != ' ' || !is_pod(pod))
@@ -879,7 +871,8 @@ static const char *skip_pod_prefix(const char *at, struct log_line *out) {
     return end + 1;
 }
 
-/* Is the record's message a whole line of another program, with its own stamp? */
+/* Returns true if the record's message is a complete line of another program, with its own
+ * timestamp. */
 static bool contains_log_line(const struct record *record) {
     struct timestamp timestamp;
     struct found_timestamp found;
@@ -889,7 +882,7 @@ static bool contains_log_line(const struct record *record) {
              timestamp.form != TIMESTAMP_TIME_ONLY));
 }
 
-/* The writer that a collector of logs has named in the fields of its record, if any. */
+/* Returns the writer that a log collector has named in the record's fields, if any. */
 static struct slice collector_source(struct slice pairs) {
     static const char *const keys[] = { " pod_name=",       " pod=",           ".pod_name=",
                                         ".pod.name=",       " logStreamName=", " @logStream=",
@@ -908,8 +901,8 @@ static struct slice collector_source(struct slice pairs) {
     return (struct slice){ 0 };
 }
 
-/* Recognises the record of a collector, and takes the writer from its fields.  A program's own
- * record may name a host, too, but it also has a level. */
+/* Detects a collector's record and takes the writer from its fields.  A program's own record may
+ * also name a host, but it has a level too. */
 static void detect_collector(struct record *record) {
     record->wraps |= record->may_wrap && contains_log_line(record);
     const bool may_be_collected =
@@ -943,7 +936,7 @@ static bool read_record(struct parser *self, const char *start) {
     if (next != NULL && !self->unwrapped) {
         out->rest = slice_between(next, self->end);
         if (truncated) {
-            /* Parse again without the next record, which was taken for a part of this one. */
+            /* Parse again without the next record, which was mistaken for part of this one. */
             char *cut = self->buffers->line + (next - self->buffers->line);
             *cut = '\0';
             record_read(start, self->writer_keys, &self->buffers->record, &record);
@@ -964,11 +957,11 @@ static bool read_record(struct parser *self, const char *start) {
     if (record.host.length > 0)
         set_source(self, record.host);
 
-    /* The text begins with what stands between the last stamp and the record, such as syslog's
-     * host and tag.  If nothing precedes the pairs, they lose their first blank. */
+    /* The text starts with whatever is between the last timestamp and the record, such as syslog's
+     * host and tag.  If nothing precedes the pairs, their first blank is dropped. */
     const char *sender = skip_blanks(self->after_timestamp);
     if (record_at(sender) == start)
-        sender = start; /* a line number is no part of the message */
+        sender = start; /* a line number is not part of the message */
 
     /* The `text` buffer holds four lines: enough for this, the message and two of pairs. */
     char *to = append(self->buffers->text, slice_between(sender < start ? sender : start, start),
@@ -985,10 +978,10 @@ static bool read_record(struct parser *self, const char *start) {
     return true;
 }
 
-/* ---- a line ---------------------------------------------------------------------------------- */
+/* ---- whole lines ---- */
 
-/* Peels off the wrappers, from the outside in.  Returns true if the innermost line is a record,
- * whose text is then complete. */
+/* Strips the wrappers, outermost first.  Returns true if the innermost line is a record, in which
+ * case its text is complete. */
 static bool strip_wrappers(struct parser *self) {
     for (;;) {
         const char *record = record_at(self->at);
@@ -1011,7 +1004,7 @@ void line_read(struct line_buffers *buffers, const char *writer_keys, struct sli
     out->plain = line;
     out->kind = LINE_MESSAGE;
 
-    /* Some lines are a tool's own: `--`, `-- Boot … --`, `==> a.log <==`. */
+    /* Lines added by tools: `--`, `-- Boot … --`, `==> a.log <==`. */
     const char *end = line.data + line.length;
     if (line.length == 0 ||
         (*line.data == '-' && text_starts_with(line.data, "--") &&
@@ -1032,7 +1025,7 @@ void line_read(struct line_buffers *buffers, const char *writer_keys, struct sli
     if (out->kind == LINE_MESSAGE && strip_wrappers(&parser))
         return;
 
-    /* The line is no record.  Its text is what precedes the last stamp, `|`, and the message. */
+    /* Not a record.  The text is the part before the last timestamp, `|`, and the message. */
     char *to = append(buffers->text, parser.before, SIZE_MAX);
     if (out->timestamp_count > 0) {
         out->separator_offset = parser.before.length;
@@ -1063,7 +1056,7 @@ const char *line_find_embedded(const struct log_line *self) {
     if (self->plain.length == 0)
         return NULL;
 
-    /* Search for the first bytes of the line's own stamp: "2024-" or "Mar ". */
+    /* Search for the first bytes of the line's own timestamp: "2024-" or "Mar ". */
     const char *start = skip_blanks(self->plain.data), *end = self->plain.data + self->plain.length;
     const struct slice prefix = { start, is_digit(*start) ? YEAR_BYTES : MONTH_BYTES };
     if (start >= end || slice_find(slice_between(start + 1, end), prefix) == NULL)
@@ -1086,8 +1079,8 @@ const char *line_find_embedded(const struct log_line *self) {
 
 /* ---- excerpts -------------------------------------------------------------------------------- */
 
-/* Writes the line's stamp and a part of its text that includes `match`, with "…" where it is cut.
- * Returns its end, which leaves space for a NUL within FACT_TEXT_BYTES. */
+/* Writes the line's timestamp and a part of its text that includes `match`, with "…" for omissions.
+ * Returns the end, which leaves space for a NUL within FACT_TEXT_BYTES. */
 static char *write_partial_excerpt(const struct log_line *self, struct slice match, char *out) {
     static const char dots[] = "…";
     enum { TEXT_BYTES = FACT_TEXT_BYTES - 2 * sizeof dots, TIMESTAMP_BYTES_MAX = 40 };
@@ -1106,13 +1099,14 @@ static char *write_partial_excerpt(const struct log_line *self, struct slice mat
         out = append(out, slice_of(dots), SIZE_MAX);
     } else if (end - from > capacity_bytes && end - from <= TEXT_BYTES &&
                end - match.data <= capacity_bytes) {
-        /* The stamp rather displaces the first words, such as a thread's name, than the last. */
+        /* To make space for the timestamp, drop the first words (often a thread name) rather than
+         * the last. */
         for (from = end - capacity_bytes; from < match.data && !is_blank(from[-1]);)
             from++;
         out = append(out, slice_of(dots), SIZE_MAX);
     }
 
-    /* Of a match that is too long, the end tends to hold the error. */
+    /* Keep the end of an overlong match, which usually holds the error. */
     const char *match_end = match.data + match.length;
     if (match_end - from > capacity_bytes) {
         const char *head_end = from + capacity_bytes / 2 - sizeof dots,

@@ -6,42 +6,43 @@
 #include <stdint.h>
 #include <stdlib.h>
 
-/* A growable array; zeroed, it is empty.  Its owner frees `data`. */
+/* A growable array.  A zeroed list is empty.  The owner frees `data`. */
 #define LIST(type)                                                                                 \
     struct {                                                                                       \
         type *data;                                                                                \
         size_t count, capacity;                                                                    \
     }
 
-/* A loop in which `row` points at each row in turn.  The list must not grow meanwhile. */
+/* Iterates over the list, with `row` pointing to each element.  The list must not grow during the
+ * loop. */
 /* NOLINTBEGIN(bugprone-macro-parentheses): a type and a name */
 #define LIST_EACH(type, row, list)                                                                 \
     for (type *row = (list)->data; row != NULL && row < (list)->data + (list)->count; row++)
 /* NOLINTEND(bugprone-macro-parentheses) */
 
 /* NOLINTBEGIN(bugprone-sizeof-expression): a row may be a pointer */
-/* Makes space for `more` rows.  False: no memory; the rows are unchanged. */
+/* Reserves space for `more` elements.  Returns false, leaving the list unchanged, if memory runs
+ * out. */
 #define list_grow(list, more)                                                                      \
     ((list)->count + (more) <= (list)->capacity ||                                                 \
      list_reserve(&(list)->data, &(list)->capacity, sizeof *(list)->data, (list)->count + (more)))
 
-/* Appends a row.  Returns false if memory runs out. */
+/* Appends an element.  Returns false if memory runs out. */
 #define list_add(list, ...)                                                                        \
     (list_grow(list, 1) ? ((list)->data[(list)->count++] = __VA_ARGS__, true) : false)
 
-/* As qsort(), but rows that are in order already cost neither time nor memory. */
+/* Like qsort(), but only checks a list that is already sorted. */
 #define list_sort(list, order)                                                                     \
     list_sort_items((list)->data, (list)->count, sizeof *(list)->data, order)
 /* NOLINTEND(bugprone-sizeof-expression) */
 
-/* Frees the rows, and leaves the list empty. */
 #define list_free(list)                                                                            \
     (free((list)->data), (list)->data = NULL, (list)->count = (list)->capacity = 0)
 
-/* Behind list_grow(): doubles the capacity until it is at least `rows`.  `pointer` is the address
- * of the list's `data`, which may point to any type and is therefore copied with memcpy(). */
+/* Implements list_grow(): doubles the capacity until it is at least `min_count`.  `pointer` is the
+ * address of the list's `data`, which may point to any type and is therefore accessed with
+ * memcpy(). */
 bool list_reserve(void *pointer, size_t *capacity, size_t item_bytes, size_t min_count);
 
-/* Behind list_sort(). */
 void list_sort_items(void *items, size_t count, size_t item_bytes,
                      int (*order)(const void *, const void *));

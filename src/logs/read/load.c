@@ -1,4 +1,4 @@
-/* Opens a log reader with the built-in rules and the user's. */
+/* Loads the built-in and user-supplied rule files into a log reader. */
 #include "logs/read/load.h"
 
 #include <limits.h>
@@ -13,7 +13,7 @@
 #include "runtime/io/builtin.h"
 #include "runtime/io/lines.h"
 
-/* Adds the rules in a file of the user's.  ERR_USAGE: it cannot be read, or has a mistake. */
+/* Adds a user-supplied rule file.  ERR_USAGE: it is unreadable or invalid. */
 static enum err add_rules_file(struct log_reader *reader, const char *path, struct err_info *info) {
     struct lines lines;
     char *text = malloc(RULES_BYTES_MAX);
@@ -35,7 +35,7 @@ static enum err add_rules_file(struct log_reader *reader, const char *path, stru
         err = log_reader_add_rules(reader, lines.path, text, length, info);
     lines_close(&lines);
     free(text);
-    /* A file that cannot be read as lines is the user's mistake, not a bad trace. */
+    /* An unreadable rule file is a usage error, not a bad trace. */
     return err == ERR_TRACE ? ERR_USAGE : err;
 }
 

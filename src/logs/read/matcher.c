@@ -23,44 +23,41 @@
 
 enum { SAME_MAX = 16 }; /* how often a `same` rule may match in one line */
 
-/* Of a system's rules with meanings only the first match counts, and so it is among its causes. */
+/* Per system and line, at most one meaning rule and one cause rule match. */
 enum exclusive_group { EXCLUSIVE_MEANINGS, EXCLUSIVE_CAUSES, NOT_EXCLUSIVE };
 
-/* The rules of one system. */
 struct matcher_rules {
     struct rule_file *file;
     bool is_replaced; /* by a later one of the same name */
 };
 
-/* A rule, ready to be tried on lines. */
 struct rule_entry {
     const struct log_rule *rule;
-    uint16_t set; /* which one it is in */
+    uint16_t set; /* index into the matcher's `sets` */
     enum exclusive_group exclusive_group;
     struct regex *regex; /* NULL until it is needed */
 };
 
-/* What matcher_compile() builds. */
 struct match_tables {
-    struct rule_entry *rules; /* of all sets that are not replaced, in order */
+    struct rule_entry *rules; /* the rules of all sets that are not replaced, in order */
     uint16_t rule_count;
     struct prefilter prefilter;
 };
 
 struct matcher {
     LIST(struct matcher_rules) sets;
-    size_t rule_count; /* in all of them */
+    size_t rule_count; /* total of all sets */
     char writer_keys[1024];
     bool out_of_memory;
-    struct match_tables *tables; /* NULL unless it is compiled */
-    /* ---- of the current line */
+    struct match_tables *tables; /* NULL until compiled */
+    /* ---- current line ---- */
     struct slice line;
-    size_t next;                              /* the index of the prefilter's next candidate */
-    uint32_t last_matched_set[NOT_EXCLUSIVE]; /* the last set in which such a rule has matched, or
-                                                 UINT32_MAX */
+    size_t next; /* the index of the prefilter's next candidate */
+    /* By group: the last set with a match, or UINT32_MAX. */
+    uint32_t last_matched_set[NOT_EXCLUSIVE];
     struct rule_entry *matched;
     struct match match;
-    int64_t duration_us; /* the duration in it, or -1 */
+    int64_t duration_us; /* the captured duration, or -1 */
     int repeats_left;    /* how often `matched` may match again */
 };
 
@@ -146,7 +143,6 @@ const struct rule_file *matcher_last_rules(const struct matcher *self) {
 
 /* ---- compiling ------------------------------------------------------------------------------- */
 
-/* Parses the pattern of a rule, which rules_read() has found valid. */
 static void parse_pattern(const struct log_rule *rule, struct pattern *out) {
     struct text message = text_local(8);
     size_t error_offset;
@@ -182,7 +178,6 @@ static bool add_rule_entry(struct match_tables *tables, const struct log_rule *r
     return true;
 }
 
-/* Lists the rules of the set with this number.  Returns false if memory runs out. */
 static bool add_set_entries(struct matcher *self, uint16_t set) {
     LIST_EACH (const struct log_rule, rule, &self->sets.data[set].file->rules) {
         if (!add_rule_entry(self->tables, rule, set))
@@ -192,9 +187,8 @@ static bool add_set_entries(struct matcher *self, uint16_t set) {
     return true;
 }
 
-/* Fills the tables, which are zeroed.  Returns false if memory runs out. */
 static bool fill_tables(struct matcher *self) {
-    /* One more, because malloc() of nothing may return NULL. */
+    /* Add one, because malloc(0) may return NULL. */
     self->tables->rules = malloc((self->rule_count + 1) * sizeof *self->tables->rules);
     bool ok = self->tables->rules != NULL;
     for (size_t i = 0; ok && i < self->sets.count; i++)
@@ -216,7 +210,7 @@ bool matcher_compile(struct matcher *self) {
 
 /* ---- matching -------------------------------------------------------------------------------- */
 
-/* Does the rule match this text?  If so, that is the `match`.  May set `out_of_memory`. */
+/* Returns true and sets self->match if the rule matches `text`.  May set `out_of_memory`. */
 static bool find_match(struct matcher *self, struct rule_entry *entry, struct slice text) {
     if (entry->regex == NULL) {
         struct pattern pattern;
@@ -230,7 +224,7 @@ static bool find_match(struct matcher *self, struct rule_entry *entry, struct sl
     return result == REGEX_FOUND;
 }
 
-/* Would a match of this rule count for the current line? */
+/* Returns false if an earlier rule of the same system and group has matched this line. */
 static bool can_still_match(const struct matcher *self, const struct rule_entry *entry) {
     /* The rules come in ascending order, so those of one system are adjacent. */
     return entry->exclusive_group == NOT_EXCLUSIVE ||
@@ -285,9 +279,8 @@ const struct slice *matcher_next(struct matcher *self) {
     return NULL;
 }
 
-/* Interns the names in a match.  Returns false if memory runs out. */
 static bool intern_names(const struct match *match, struct pool *pool, struct fact_names *out) {
-    /* A field that the pattern lacks is empty, and its name "". */
+    /* A field that is not in the pattern is empty, and is interned as "". */
     const struct slice *field = match->field;
     *out = (struct fact_names){
         .me = pool_intern(pool, field[PATTERN_ME]),
@@ -297,7 +290,7 @@ static bool intern_names(const struct match *match, struct pool *pool, struct fa
         .key = pool_intern(pool, field[PATTERN_KEY]),
     };
 
-    /* {ip} and {port} make one name, which stands in for {who} or else {as}. */
+    /* {ip} and {port} form one name, stored as {who} or, if that is taken, as {as}. */
     const struct slice ip = field[PATTERN_IP], port = field[PATTERN_PORT];
     const char **name = field[PATTERN_WHO].length == 0 ? &out->who : &out->as;
     if (ip.length > 0 && (field[PATTERN_WHO].length == 0 || field[PATTERN_AS].length == 0)) {

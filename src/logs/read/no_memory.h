@@ -1,4 +1,4 @@
-/* The error that reading logs gives when memory runs out. */
+/* The out-of-memory error of the log reader. */
 #pragma once
 
 #include "core/base/error.h"

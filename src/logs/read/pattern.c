@@ -1,4 +1,4 @@
-/* Parses patterns, and reads the values of the fields that they have matched.
+/* Parses patterns and converts the values of their captured fields.
  *
  * A pattern is a sequence of tokens: plain text, a choice {a|b}, a gap `...` that matches anything,
  * `$` for the end of the line, and fields such as {who} or {term}, which capture text of a certain
@@ -26,7 +26,6 @@ static const enum pattern_shape field_shapes[] = {
 #undef X
 };
 
-/* Is it plain text or a choice? */
 static bool is_literal(const struct pattern_token *token) {
     return token->shape == SHAPE_TEXT || token->shape == SHAPE_CHOICE;
 }
@@ -42,7 +41,8 @@ static struct slice next_choice(const struct pattern_token *token, struct slice 
 
 /* ---- parsing a pattern ----------------------------------------------------------------------- */
 
-/* The text in the braces that open at `at`, if they are properly closed. */
+/* Returns the text inside the braces that open at `at`, or an empty slice if they are not
+ * closed. */
 static struct slice in_braces(struct slice text, size_t at) {
     if (text.data[at] != '{')
         return (struct slice){ 0 };
@@ -56,8 +56,8 @@ static struct slice in_braces(struct slice text, size_t at) {
     return (struct slice){ text.data + at + 1, end - at - 1 };
 }
 
-/* Parses the token at `at` and returns its length; 0 if it is plain text, and *out then means
- * nothing. */
+/* Parses the token at `at` and returns its length.  Returns 0 for plain text, leaving *out
+ * undefined. */
 static size_t special_at(struct slice text, size_t at, struct pattern_token *out) {
     *out = (struct pattern_token){ .shape = SHAPE_END };
     if (text.data[at] == '$')
@@ -117,11 +117,11 @@ static bool add_token(struct pattern *self, struct pattern_token token) {
     return true;
 }
 
-/* The texts of which every line that matches one token must contain one. */
+/* The alternatives of one token.  A line that matches the token contains at least one of them. */
 struct literals {
     struct slice text[CHOICES_MAX];
-    int count;             /* 0 if the token has no such texts */
-    size_t shortest_bytes; /* of them */
+    int count; /* 0 if the token has no such texts */
+    size_t shortest_bytes;
 };
 
 static void find_literals(const struct pattern_token *token, struct literals *out) {
@@ -181,8 +181,8 @@ bool pattern_read(struct pattern *self, struct slice text, size_t *error_offset,
             /* A misspelled field would count as plain text, and never match. */
             struct text word = text_local(16);
             text_add_n(&word, inner.data, inner.length);
-            /* Short words and another first letter are too weak a sign of a slip: logs have braces
-             * too. */
+            /* Logs contain braces too, so do not treat short words or a different first letter as a
+             * typo. */
             const char *suggestion =
                 text_closest_match(word.data, field_names, PATTERN_FIELD_COUNT);
 
@@ -210,7 +210,7 @@ bool pattern_read(struct pattern *self, struct slice text, size_t *error_offset,
         return false;
     }
 
-    /* A phrase needs something behind it to end it, so at the end it is one word. */
+    /* A phrase needs a following token to delimit it, so a trailing phrase matches one word. */
     struct pattern_token *last = &self->tokens[self->count - 1];
     if (last->shape == SHAPE_PHRASE)
         last->shape = SHAPE_WORD;
@@ -218,9 +218,8 @@ bool pattern_read(struct pattern *self, struct slice text, size_t *error_offset,
     return true;
 }
 
-/* ---- where a match can be -------------------------------------------------------------------- */
+/* ---- narrowing the search ---- */
 
-/* The first place in the line where an alternative of this token begins, or NULL. */
 static const char *find_literal(const struct pattern_token *token, struct slice line) {
     const char *first = NULL;
     for (struct slice rest = token->text; rest.data != NULL;) {

@@ -9,7 +9,7 @@
 #include "core/base/text.h"
 #include "logs/read/slice.h"
 
-/* symbol, name, the shape of what it matches */
+/* X(symbol, name, shape of the text that the field matches) */
 #define PATTERN_FIELDS(X)                                                                          \
     X(ME, "me", WORD)                                                                              \
     X(WHO, "who", WORD)                                                                            \
@@ -52,7 +52,7 @@ enum pattern_shape {
     SHAPE_CHOICE,
     SHAPE_GAP,
     SHAPE_END,
-    SHAPE_WORD, /* this and all later shapes are those of fields */
+    SHAPE_WORD, /* this and all later shapes are fields */
     SHAPE_KEY,
     SHAPE_DIGITS,
     SHAPE_HEX,
@@ -63,38 +63,38 @@ enum pattern_shape {
 
 struct pattern_token {
     enum pattern_shape shape;
-    enum pattern_field field; /* if it is one */
+    enum pattern_field field; /* if the token is a field */
     struct slice text;        /* of plain text, or of a choice without its braces */
 };
 
 struct pattern {
     struct pattern_token tokens[PATTERN_TOKENS_MAX];
     int count;
-    unsigned fields; /* PATTERN_HAS() of each */
+    unsigned fields; /* PATTERN_HAS() bits of the fields used */
 };
 
-/* The parts of a NUL-terminated line that a pattern has matched.  A field that it lacks is empty.
- */
+/* The parts of a NUL-terminated line that a pattern has matched.  Fields not in the pattern are
+ * empty. */
 struct match {
     struct slice whole;
     struct slice field[PATTERN_FIELD_COUNT];
 };
 
-/* Parses `text`, which the pattern borrows.  On failure, *wrong is the offset in `text` that
- * `message` refers to. */
+/* Parses `text`, which must outlive the pattern.  On failure, `message` describes the error and
+ * *error_offset is its position in `text`. */
 bool pattern_read(struct pattern *self, struct slice text, size_t *error_offset,
                   struct text *message);
 
-/* Literals of which a matching line must contain at least one.  Returns how many they are; 0 if the
- * pattern has no plain text. */
+/* Stores literals in `out`, at least one of which occurs in every matching line.  Returns their
+ * count, or 0 if the pattern has no plain text. */
 int pattern_required_literals(const struct pattern *self, struct slice out[CHOICES_MAX]);
 
-/* The part of the line before which no match can begin, judging by the pattern's literals alone.
- * It is empty if the line lacks one that is required. */
+/* Returns the suffix of `line` in which a match can start, based only on the pattern's literals.
+ * Returns an empty slice if a required literal is missing. */
 struct slice pattern_narrow(const struct pattern *self, struct slice line);
 
-/* The value of a numeric field; `fallback` if the field is absent or too large. */
+/* Returns the value of a numeric field, or `fallback` if the field is absent or too large. */
 uint32_t pattern_number(const struct match *match, enum pattern_field field, uint32_t fallback);
 
-/* The duration in {long}, {ns}, {ms} or {s}; -1 if there is none, or it is absurdly long. */
+/* Returns the duration in {long}, {ns}, {ms} or {s}, or -1 if it is absent or over 30 years. */
 int64_t pattern_duration_us(const struct match *match);

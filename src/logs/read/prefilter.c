@@ -4,8 +4,9 @@
  * every STRIDE-th byte, GRAM bytes at a time.  The table holds STRIDE consecutive grams of each
  * literal, so one of them is always hit.  Shorter literals are searched for directly.
  *
- * Which grams are rare depends on the log.  So a literal whose grams are often hit in lines that do
- * not contain it moves on to its next ones.  That affects only the speed, never the result. */
+ * Which grams are rare depends on the log, so a literal with many false hits is reindexed under its
+ * next grams.  This affects only speed, never the result.
+ */
 #include "logs/read/prefilter.h"
 
 #include <stdlib.h>
@@ -20,16 +21,17 @@ enum { GRAM = 5, STRIDE = 3, WINDOW_BYTES = GRAM + STRIDE - 1 };
 enum { TAG_BITS = 5, TAGS = 1 << TAG_BITS, HASH_BITS = BUCKET_BITS + TAG_BITS };
 enum { LITERALS_MAX = UINT16_MAX / STRIDE, MISSES_MAX = 64 };
 
-/* A link names a gram: 1 + STRIDE * the index of its literal + its index there.  0 is none. */
+/* A link identifies a gram: 1 + STRIDE * literal index + gram index.  0 is the null link. */
 struct literal {
     const char *text;
     uint16_t rule;
-    uint16_t next_duplicate; /* the index of a later one with the same text and no grams; 0: none */
-    uint16_t next[STRIDE];   /* for each gram the link to the next in its bucket */
-    uint8_t tag[STRIDE]; /* for each gram the part of its hash that does not choose the bucket */
-    uint8_t length;      /* of a longer text only the beginning counts */
-    uint8_t offset;      /* of the first gram in the text */
-    uint8_t misses;      /* hits on these grams where the rest of the text was missing */
+    /* Index of a later literal with the same text, which has no grams; 0: none. */
+    uint16_t next_duplicate;
+    uint16_t next[STRIDE]; /* per gram: link to the next gram in the bucket */
+    uint8_t tag[STRIDE];   /* per gram: the hash bits not used for the bucket */
+    uint8_t length;        /* longer texts are truncated */
+    uint8_t offset;        /* of the first gram in the text */
+    uint8_t misses;        /* false hits on the current grams */
 };
 
 /* The hash of the GRAM bytes here, which has HASH_BITS bits.  It reads eight bytes, and multiplies
@@ -46,7 +48,7 @@ static uint32_t hash_at(const char *at) {
     return (uint32_t)(bytes * factor >> (64 - HASH_BITS));
 }
 
-/* The hash of one of a literal's grams.  Its text has no slack after it. */
+/* Hashes one gram of a literal.  The gram is copied because the literal has no padding. */
 static uint32_t hash_of(const struct literal *literal, unsigned gram) {
     char bytes[sizeof(uint64_t)] = { 0 };
     memcpy(bytes, literal->text + literal->offset + gram, GRAM);
@@ -138,12 +140,12 @@ bool prefilter_add(struct prefilter *self, struct slice text, uint16_t rule) {
 }
 
 bool prefilter_prepare(struct prefilter *self, size_t rule_count) {
-    /* One more, because malloc() of nothing may return NULL. */
+    /* Add one, because malloc(0) may return NULL. */
     self->candidates = malloc((rule_count + 1) * sizeof *self->candidates);
     return self->candidates != NULL;
 }
 
-/* Inserts a rule among the candidates, which are few, unless it is one already. */
+/* Inserts `rule` into the short sorted candidate list, unless it is already there. */
 static void add_candidate(struct prefilter *self, uint16_t rule) {
     uint16_t *candidates = self->candidates;
     size_t place = self->candidate_count;
@@ -159,7 +161,6 @@ static void add_candidate(struct prefilter *self, uint16_t rule) {
     self->candidate_count++;
 }
 
-/* Adds the rules of a literal and of its twins. */
 static void add_candidates(struct prefilter *self, const struct literal *literal) {
     add_candidate(self, literal->rule);
     while (literal->next_duplicate != 0) {
@@ -168,8 +169,8 @@ static void add_candidates(struct prefilter *self, const struct literal *literal
     }
 }
 
-/* Adds the rules of the literals that stand in the line with one of their grams at `at`.  One that
- * has missed too often is stored in *common. */
+/* Adds the rules of the literals that occur in `line` with a gram at `at`.  Stores a literal with
+ * too many false hits in *noisy. */
 static void try_bucket(struct prefilter *self, struct slice line, size_t at,
                        struct literal **noisy) {
     const uint32_t hash = hash_at(line.data + at);
@@ -195,7 +196,7 @@ static bool has_gram(const struct prefilter *self, const char *at) {
     return (self->tags[hash / TAGS] >> hash % TAGS & 1) != 0;
 }
 
-/* The next position with a gram that may be in the table, or one beyond the last gram. */
+/* Returns the next position whose gram may be in the table, or a position past the last gram. */
 static size_t next_hit(const struct prefilter *self, struct slice line, size_t at) {
     enum { UNROLLED = 4 };
     _Static_assert(UNROLLED * STRIDE + sizeof(uint64_t) <= LOG_PADDING_BYTES, "it reads ahead");
@@ -217,7 +218,7 @@ void prefilter_scan(struct prefilter *self, struct slice line) {
     for (size_t at = 0; (at = next_hit(self, line, at)) + GRAM <= line.length; at += STRIDE)
         try_bucket(self, line, at, &noisy);
 
-    /* Within a line, it could move to grams that the scan has passed. */
+    /* Reindex only after the scan, which could otherwise have passed the new grams already. */
     if (noisy != NULL)
         move_to_next_grams(self, noisy);
 

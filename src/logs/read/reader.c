@@ -1,7 +1,8 @@
-/* Combines all inputs into `struct facts`: names them after their paths, orders rotated parts,
- * and drops copies.
+/* Combines all inputs into `struct facts`: names them after their paths, orders rotated parts, and
+ * drops duplicates.
  *
- * Names are interned, so they are compared as pointers. */
+ * Names are interned, so they are compared as pointers.
+ */
 #include "logs/read/reader.h"
 
 #include <stdlib.h>
@@ -57,7 +58,6 @@ void log_reader_close(struct log_reader *self) {
         free(input->origins.data);
         free(input->partial.data);
         free(input->samples.data);
-        /* The fragments of a split line, of stdout and of stderr. */
         free(input->split[0].bytes.data);
         free(input->split[1].bytes.data);
         free(input);
@@ -74,7 +74,8 @@ void log_reader_close(struct log_reader *self) {
     free(self);
 }
 
-/* Why the input is not a log, to follow its name in a message; NULL if it is one. */
+/* Returns why the input is not a log, as text that follows its name in a message, or NULL if it is
+ * a log. */
 static const char *rejection_reason(const struct log_input *self) {
     if (self->rejection != NULL)
         return self->rejection;
@@ -103,10 +104,9 @@ enum err log_reader_check(const struct log_reader *self, struct err_info *info) 
 
 /* ---- names ----------------------------------------------------------------------------------- */
 
-/* Replaces each path by its stem, the part that tells it from the others.  Returns false if memory
- * runs out. */
+/* Replaces each path by its stem (see stems.h).  Returns false if memory runs out. */
 static bool to_stems(struct log_reader *self, const char **paths, size_t count) {
-    /* One more, because malloc() of nothing may return NULL. */
+    /* Add one, because malloc(0) may return NULL. */
     struct slice *stems = malloc((count + 1) * sizeof *stems);
     bool ok = stems != NULL;
     if (ok)
@@ -121,13 +121,12 @@ static bool to_stems(struct log_reader *self, const char **paths, size_t count) 
     return ok;
 }
 
-/* Has it a line with a timestamp, or one that matches a rule? */
 static bool has_content(const struct origin *origin) {
     return origin->builder.has_timestamp || origin->builder.facts.count > 0;
 }
 
-/* Do the lines of this origin's file name only one host, while those of another file in the input
- * name none?  Then only the names of the files can show which belong together. */
+/* Returns true if this origin's file names only one host while another file in the input names
+ * none.  Only the file names can then show which lines belong together. */
 static bool is_named_by_file(const struct log_input *input, const struct origin *origin) {
     bool has_hostless = false;
     for (size_t i = 0; i < input->origins.count; i++) {
@@ -142,9 +141,8 @@ static bool is_named_by_file(const struct log_input *input, const struct origin 
     return has_hostless;
 }
 
-/* For each process whose lines are in the input, its name: the host or container in its lines, else
- * the file that grep or tail named.  The caller frees the array.  Returns NULL if memory runs
- * out. */
+/* Returns the name of each origin of `input`: the host or container in its lines, or else the file
+ * named by grep or tail.  The caller frees the array.  Returns NULL if memory runs out. */
 static const char **sources_of(struct log_reader *self, const struct log_input *input) {
     const struct origin *origins = input->origins.data;
     const char **names = malloc((input->origins.count + 1) * sizeof *names);
@@ -165,7 +163,7 @@ static const char **sources_of(struct log_reader *self, const struct log_input *
     for (size_t i = input->origins.count; i-- > 0;) {
         const char *source = origins[i].source;
 
-        /* The host "localhost" tells no member from another, so the file's name is better. */
+        /* "localhost" does not distinguish members, so prefer the file name. */
         const char *part =
             has_content(&origins[i]) && *origins[i].file_label != '\0' ? names[--parts] : NULL;
         const bool is_nameless = *source == '\0' || text_equal(source, "localhost");
@@ -178,8 +176,8 @@ static const char **sources_of(struct log_reader *self, const struct log_input *
 
 /* ---- the parts of a rotated log -------------------------------------------------------------- */
 
-/* Is `a` the older part of a rotated log?  Compares the second in which they end, then the one in
- * which they begin, then their names. */
+/* Returns true if `a` is the older part of a rotated log.  Compares the end times, then the start
+ * times (both in whole seconds), then the names. */
 static bool is_older(const struct log_input *a, const struct log_input *b) {
     const int64_t a_us =
         a->origins.count > 0 ? a->origins.data[a->last_origin].dates.last_us : TIME_PAST;
@@ -193,7 +191,8 @@ static bool is_older(const struct log_input *a, const struct log_input *b) {
     return stems_older_by_name(a->path, b->path);
 }
 
-/* Groups the parts of a rotated log, oldest first.  This order decides between equal times. */
+/* Groups the parts of each rotated log, oldest first.  This order breaks ties between equal
+ * timestamps. */
 static void order_parts(struct log_reader *self) {
     struct log_input **inputs = self->inputs.data;
     for (size_t i = 1; i < self->inputs.count; i++) {
@@ -216,8 +215,8 @@ static void order_parts(struct log_reader *self) {
     }
 }
 
-/* Does another input of the same member (an equal stem) contain all lines of this one, judging by
- * samples?  Of equal ones the first is kept. */
+/* Returns true if, going by the samples, another input with the same stem contains all lines of
+ * this one.  Of identical inputs, the first is not a duplicate. */
 static bool is_duplicate(const struct log_reader *self, const char *const *stems, size_t index) {
     const struct log_input *input = self->inputs.data[index];
     const struct sample *samples = input->samples.data;
@@ -230,8 +229,8 @@ static bool is_duplicate(const struct log_reader *self, const char *const *stems
         if (!has_more || stems[i] != stems[index] || count == 0 || count > other->samples.count)
             continue;
 
-        /* The samples are the first few stamped lines and then ever fewer, so those of a copy
-         * that was taken earlier are a prefix of the original's. */
+        /* Samples are taken at fixed line numbers, so those of an earlier copy are a prefix of the
+         * original's. */
         size_t same = 0;
         while (same < count && samples[same].text == other->samples.data[same].text &&
                samples[same].timestamp_us == other->samples.data[same].timestamp_us)
@@ -239,7 +238,8 @@ static bool is_duplicate(const struct log_reader *self, const char *const *stems
         if (same < count)
             continue;
 
-        /* A rotated part may hold nothing but lines that the program repeated within one stamp. */
+        /* A rotated part may consist only of lines that the program repeated with the same
+         * timestamp. */
         const bool rotated = stems_older_by_name(input->path, other->path) ||
                              stems_older_by_name(other->path, input->path);
         if (!rotated || samples[0].timestamp_us != samples[count - 1].timestamp_us)
@@ -249,10 +249,11 @@ static bool is_duplicate(const struct log_reader *self, const char *const *stems
     return false;
 }
 
-/* ---- the result ------------------------------------------------------------------------------ */
+/* ---- result ---- */
 
-/* The shift that corrects a guessed year, by another log that covers the same days and states its
- * year; or 0.  A log without any date is moved to the nearest day of the other. */
+/* Returns the shift that corrects a guessed year, based on another log that covers the same days
+ * and includes the year, or 0.  A log without dates is shifted to the nearest day of the other
+ * log. */
 static int64_t year_correction_us(const struct log_reader *self, const struct date_state *guessed) {
     for (size_t i = 0; !guessed->has_year && i < self->inputs.count; i++) {
         const struct log_input *input = self->inputs.data[i];
@@ -275,7 +276,7 @@ static int64_t year_correction_us(const struct log_reader *self, const struct da
     return 0;
 }
 
-/* Some tools export the newest line first.  A single step back is only a late line. */
+/* Some tools export the newest line first.  A single backward jump is just a late line. */
 static enum direction direction_of(const struct log_input *input) {
     uint64_t back = 0, forward = 0;
     LIST_EACH (const struct origin, origin, &input->origins) {
@@ -296,7 +297,7 @@ static bool add_log(struct log_reader *self, const struct log_input *input, stru
     builder_shift(lines, year_correction_us(self, &origin->dates));
     const struct date_state *dates = &origin->dates;
 
-    /* A rotated part may lack the lines that show the zone.  Take it from another part. */
+    /* A rotated part may have no line that shows the zone.  Take it from another part. */
     const struct date_state *sibling = NULL;
     for (size_t i = 0; !dates->has_zone && i < self->inputs.count; i++) {
         const struct log_input *part = self->inputs.data[i];
@@ -309,14 +310,14 @@ static bool add_log(struct log_reader *self, const struct log_input *input, stru
         }
     }
 
-    /* The times were read as if they were UTC; subtracting the zone makes them so. */
+    /* The times were parsed as UTC, so subtract the zone offset. */
     if (sibling != NULL)
         builder_shift(lines, -sibling->local_zone_s * US_PER_S);
     log.has_zone = dates->has_zone || sibling != NULL;
     log.has_year = origin->dates.has_year;
     log.is_time_only = !origin->dates.has_date;
 
-    /* The log's zone is the one in which most of its stamps are written. */
+    /* The log's zone is the one that most of its timestamps use. */
     log.zone_s = dates->unzoned_surplus > 0 ? dates->local_zone_s : dates->zone_s;
     if (sibling != NULL)
         log.zone_s = sibling->local_zone_s;
@@ -357,7 +358,7 @@ static const char **stems_of(struct log_reader *self) {
 }
 
 const struct facts *log_reader_finish(struct log_reader *self) {
-    /* Whoever analyses the facts can use this memory. */
+    /* Release this memory for the analysis. */
     matcher_free_tables(self->matcher);
     order_parts(self);
     const char **stems = stems_of(self);

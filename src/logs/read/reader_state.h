@@ -1,8 +1,9 @@
-/* What a reader and its inputs consist of.  The bytes of a log pass through
+/* Internal state of the log reader and its inputs.  The bytes of a log pass through
  *
  *     files.c -> input.c -> line.c, timestamp.c, matcher.c -> builder.c
  *
- * and reader.c, which owns all inputs, assembles `struct facts` from them. */
+ * and reader.c, which owns all inputs, assembles `struct facts` from them.
+ */
 #pragma once
 
 #include <stdbool.h>
@@ -17,7 +18,7 @@
 #include "logs/read/string_pool.h"
 #include "logs/read/timestamp.h"
 
-/* The lines of an input that have the same file and host in their prefix. */
+/* One writer within an input: the lines with the same file and host in their prefix. */
 struct origin {
     const char *file_label, *source; /* as in `struct log_line`; interned */
     size_t file_label_length, source_length;
@@ -25,40 +26,42 @@ struct origin {
     struct builder builder;
 };
 
-/* A line kept to recognise copies of an input. */
+/* A line saved to detect duplicates of an input. */
 struct sample {
     const char *text;     /* interned */
-    int64_t timestamp_us; /* without the year, which may be guessed differently for a copy */
+    int64_t timestamp_us; /* without the year, which may be guessed differently for a duplicate */
 };
 
 /* A line split by a container runtime, waiting for its last fragment. */
 struct split_line {
     LIST(char) bytes;
-    uint64_t line_no; /* of the first */
+    uint64_t line_no;
 };
 
 struct log_input {
     struct log_reader *reader;
     const char *path;
-    int64_t modified_us; /* when the file last changed; 0: it is a stream */
-    dev_t device;        /* with `inode`, identifies the file; else 0 */
+    int64_t modified_us; /* the file's mtime; 0 for a stream */
+    dev_t device;        /* with `inode`, identifies the file; 0 for a stream */
     ino_t inode;
     LIST(struct origin) origins;
-    size_t last_origin;         /* the origin of the previous line */
-    const char *tail_file;      /* the file in tail's last header */
-    LIST(char) partial;         /* an unfinished line */
-    bool partial_is_truncated;  /* … which was truncated */
+    size_t last_origin;
+    const char *tail_file; /* the file in tail's last header */
+    LIST(char) partial;    /* an unfinished line */
+    bool partial_is_truncated;
     struct split_line split[2]; /* of stdout and of stderr */
-    int64_t first_us;           /* of its first line with a stamp */
+    int64_t first_us;           /* time of the first line with a timestamp */
     uint64_t line_no, lines, lines_without_time, damaged;
-    struct timestamp lone_timestamp; /* one on a line of its own, which heads the next line … */
-    uint64_t lone_timestamp_line_no; /* … with this number; 0: none */
-    LIST(struct sample) samples;     /* the first few stamped lines, then ever fewer */
-    bool has_nul, has_escape; /* among its bytes so far; if not, no line is searched for one */
+    /* A timestamp alone on a line, which applies to the next line. */
+    struct timestamp lone_timestamp;
+    uint64_t lone_timestamp_line_no; /* the line that lone_timestamp applies to; 0: none */
+    /* The first few lines with a timestamp, then exponentially fewer. */
+    LIST(struct sample) samples;
+    bool has_nul, has_escape; /* seen in the input so far; if not, lines are not scanned for them */
     bool has_facts;
-    bool is_broken;        /* it is an archive that could not be unpacked to its end */
+    bool is_broken;        /* an archive that could not be fully decompressed */
     bool needs_facts;      /* not named like a log, so it only counts if it has facts */
-    const char *rejection; /* why it is not a log, to follow its name in a message; or NULL */
+    const char *rejection; /* why it is not a log, or NULL; follows its name in a message */
     bool has_ended;
 };
 
@@ -67,9 +70,9 @@ struct log_reader {
     struct line_buffers *buffers;
     struct pool pool;
     LIST(struct log_input *) inputs;
-    size_t origin_count, fact_count; /* of all inputs */
+    size_t origin_count, fact_count; /* totals of all inputs */
     LIST(struct fact) matches;       /* of the current line */
-    LIST(struct slice) matched_text; /* the part of the line that each has matched */
+    LIST(struct slice) matched_text; /* the matched part of the line, for each of `matches` */
     /* The result of log_reader_finish(). */
     struct facts facts;
     LIST(struct log) logs;

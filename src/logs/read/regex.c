@@ -17,7 +17,7 @@
 /* The budget for backtracking in one line. */
 enum { STEPS_MIN = 4000, STEPS_PER_BYTE = 16 };
 
-/* Each byte of a pattern may get a backslash, and no token needs 300 bytes besides. */
+/* Each byte of a pattern may be escaped, and no token adds more than 300 bytes. */
 enum { SOURCE_BYTES = 2 * PATTERN_BYTES_MAX + 300 * PATTERN_TOKENS_MAX };
 
 struct regex {
@@ -25,7 +25,7 @@ struct regex {
     pcre2_code *code;
     pcre2_match_data *found;
     pcre2_match_context *limits;
-    size_t group_of[PATTERN_FIELD_COUNT]; /* the number of the group that captures it; 0: none */
+    size_t group_of[PATTERN_FIELD_COUNT]; /* capture group of each field; 0: none */
     size_t group_count;
 };
 
@@ -41,7 +41,7 @@ _Static_assert(PATTERN_FIELD_BYTES_MAX == 255, "the expressions below count up t
 
 static const struct {
     const char *expression;
-    const char *token_char; /* a search does not begin the field between two of these */
+    const char *token_char; /* a field never starts between two such characters */
 } shapes[] = {
     [SHAPE_WORD] = { NAME "|" IPV6_ADDRESS, "[\\w.:@/-]" },
     [SHAPE_KEY] = { "[\\w.]{1,255}", "[\\w.]" },
@@ -52,7 +52,6 @@ static const struct {
     [SHAPE_PHRASE] = { "[^|( \\t][^|(]{0,254}?", "[^|( ]" },
 };
 
-/* Adds plain text or a choice. */
 static void add_literal(const struct pattern_token *token, struct text *out) {
     text_add(out, token->shape == SHAPE_CHOICE ? "(?:" : "");
     for (size_t i = 0; i < token->text.length; i++) {
@@ -66,7 +65,7 @@ static void add_literal(const struct pattern_token *token, struct text *out) {
     text_add(out, token->shape == SHAPE_CHOICE ? ")" : "");
 }
 
-/* Adds the shortest gap before this token. */
+/* Adds a non-greedy gap before the token `next`. */
 static void add_gap(const struct pattern_token *next, struct text *out) {
     const char *token_char = shapes[next->shape].token_char;
     if (token_char != NULL)
@@ -75,7 +74,6 @@ static void add_gap(const struct pattern_token *next, struct text *out) {
         text_add(out, ".*?");
 }
 
-/* Does the pattern put brackets or braces around this token? */
 static bool is_bracketed(const struct pattern *pattern, int index) {
     const struct pattern_token *token = &pattern->tokens[index];
     if (index == 0 || index + 1 == pattern->count || token[-1].shape != SHAPE_TEXT ||
@@ -96,7 +94,7 @@ static void add_field(struct regex *self, int index, struct text *out) {
         return;
     }
 
-    /* {w} and {n} match a word or a number that nobody needs. */
+    /* {w} and {n} match a word or a number without capturing it. */
     const bool is_captured = token->field != PATTERN_W && token->field != PATTERN_N;
     if (is_captured)
         self->group_of[token->field] = ++self->group_count;
@@ -111,8 +109,8 @@ static void add_field(struct regex *self, int index, struct text *out) {
 static void translate(struct regex *self, struct text *out) {
     const struct pattern *pattern = &self->pattern;
 
-    /* PCRE2 counts its steps anew for each place where it starts.  So the expression is anchored,
-     * and does the search itself.  The match begins at \K. */
+    /* PCRE2 resets its step count at each start position.  The expression is therefore anchored and
+     * does the search itself.  The match begins at \K. */
     text_add(out, "\\A");
     add_gap(pattern->tokens, out);
     text_add(out, "\\K");
@@ -154,7 +152,7 @@ struct regex *regex_compile(const struct pattern *pattern) {
         return NULL;
     }
 
-    /* Where no machine code can be made, PCRE2 interprets the expression. */
+    /* If JIT compilation fails, PCRE2 interprets the expression. */
     (void)pcre2_jit_compile(self->code, PCRE2_JIT_COMPLETE);
     return self;
 }
@@ -174,7 +172,7 @@ static struct slice group_in(struct slice line, const PCRE2_SIZE *offsets, size_
 }
 
 enum regex_result regex_find(struct regex *self, struct slice line, struct match *out) {
-    /* An anchored expression searches byte by byte, which is slow. */
+    /* Skip ahead first, because the anchored expression searches slowly, byte by byte. */
     line = pattern_narrow(&self->pattern, line);
     if (line.length == 0)
         return REGEX_NOT_FOUND;

@@ -1,4 +1,4 @@
-/* A pattern that is compiled for matching. */
+/* Compiles a pattern to a PCRE2 regular expression and matches it. */
 #pragma once
 
 #include "logs/read/pattern.h"

@@ -1,4 +1,4 @@
-/* Parses files of rules, as assets/manual/log-rules.md describes them. */
+/* Parses rule files, as described in assets/manual/log-rules.md. */
 #include "logs/read/rules.h"
 
 #include <stdlib.h>
@@ -78,8 +78,8 @@ static bool read_leadership_model(struct reader *tokens, struct log_system *out)
            reader_word(tokens, "majority");
 }
 
-/* Reads a line `= SETTING VALUE` into the system.  On false, the caller makes the error with
- * reader_fail(), from the words that were expected. */
+/* Reads a line `= SETTING VALUE` into `out`.  On false, the caller builds the error from the
+ * expected words with reader_fail(). */
 static bool read_setting(struct reader *tokens, struct log_system *out) {
     if (!reader_word(tokens, "="))
         return false;
@@ -135,7 +135,7 @@ static bool read_message(struct reader *tokens, char out[LOG_WORD_BYTES]) {
     return reader_any_word(tokens, &word) > 0;
 }
 
-/* Sets the error of `words`, with the column of `at` in the line.  Returns false. */
+/* Sets the error in `tokens`, at the column of `at`.  Returns false. */
 static bool fail_at(struct reader *tokens, struct slice line, const char *at, const char *message) {
     tokens->failed = true;
     tokens->error.column = 1;
@@ -145,7 +145,7 @@ static bool fail_at(struct reader *tokens, struct slice line, const char *at, co
     return false;
 }
 
-/* Reads a line `MEANING... ["WORDS"]  PATTERN`.  False: `words` holds the error. */
+/* Reads a line `MEANING... ["WORDS"]  PATTERN`.  On false, `tokens` holds the error. */
 static bool read_rule(struct reader *tokens, struct slice line, struct log_rule *rule) {
     /* The meanings end at two blanks or a tab outside quotes. */
     const char *end = line.data + line.length, *gap = skip_blanks(line.data);
@@ -215,7 +215,7 @@ static bool read_rule(struct reader *tokens, struct slice line, struct log_rule 
 
 /* ---- the file -------------------------------------------------------------------------------- */
 
-/* Reads a line of a block that describes a cause.  On ERR_USAGE, `words` holds the message. */
+/* Reads a line of a rule block.  On ERR_USAGE, `tokens` holds the message. */
 static enum err read_block_line(struct rule_file *self, struct slice line, int number,
                                 struct reader *tokens) {
     struct text message = text_local(STATEMENT_MESSAGE_BYTES);
@@ -226,7 +226,7 @@ static enum err read_block_line(struct rule_file *self, struct slice line, int n
     return err;
 }
 
-/* Reads one line of a file of rules.  On ERR_USAGE, `words` holds the message. */
+/* Reads one line of a rule file.  On ERR_USAGE, `tokens` holds the message. */
 static enum err read_line(struct rule_file *self, struct slice line, int number,
                           struct reader *tokens) {
     static const char title[] = "# logs:";
@@ -280,7 +280,6 @@ enum err rules_read(struct rule_file *self, struct slice path, struct slice text
     text_copy(system->title, sizeof system->title, system->name);
 
     char *end = at + text.length;
-    /* Skip a byte order mark. */
     if (text_starts_with(at, "\xEF\xBB\xBF"))
         at += 3;
 

@@ -1,10 +1,12 @@
-/* Rules: what the lines of a system's log mean, from src/adapters/logs/NAME.logs.
+/* Parses log rule files (src/adapters/logs/NAME.logs), which define what the log lines of a system
+ * mean.
  *
  * The language is described in assets/manual/log-rules.md.  A line is one of
  *
  *     # logs: TITLE
  *     = SETTING VALUE
- *     MEANING... ["WORDS"]  PATTERN        with two or more blanks before the pattern */
+ *     MEANING... ["WORDS"]  PATTERN        with two or more blanks before the pattern
+ */
 #pragma once
 
 #include <stdbool.h>
@@ -15,7 +17,7 @@
 #include "logs/read/slice.h"
 #include "logs/read/string_pool.h"
 
-/* symbol, word, what a line of this meaning says of its writer */
+/* X(symbol, keyword, what such a line says about its writer) */
 #define MEANINGS(X)                                                                                \
     X(LEADER, "leader", "it has become the leader")                                                \
     X(LEADS, "leads", "it still leads")                                                            \
@@ -37,7 +39,7 @@
     X(FOREIGN, "foreign", "it is something else, which these rules would misread")                 \
     X(PRODUCT, "product", "it is this one of the products that the rules read")                    \
     X(NOTE, "note", "only what its fields say")                                                    \
-    X(CAUSE, "cause", "it shows a known problem") /* last: only blocks have it */
+    X(CAUSE, "cause", "it shows a known problem") /* must be last: used only by blocks */
 
 enum meaning {
 #define X(symbol, word, says) MEANS_##symbol,
@@ -67,92 +69,96 @@ enum meaning {
 enum { LOG_WORD_BYTES = 24, LOG_PHRASE_BYTES = 64 };
 enum { RULES_BYTES_MAX = 1 << 18 }; /* of one file */
 
-/* What the lines of a block can explain. */
+/* What the lines of a rule block explain. */
 enum cause_kind {
     CAUSE_FAULT,    /* why a leader was lost */
-    CAUSE_REQUEST,  /* the same, where somebody asked for it */
-    CAUSE_OBSTACLE, /* why no other took over */
-    CAUSE_SYMPTOM,  /* nothing, but they are worth telling */
+    CAUSE_REQUEST,  /* a leader change that was requested */
+    CAUSE_OBSTACLE, /* why no other node took over */
+    CAUSE_SYMPTOM,  /* nothing, but they are worth reporting */
     CAUSE_KIND_COUNT
 };
 
-/* The word that begins a block of each kind. */
+/* The keyword that starts a block of each kind. */
 extern const char *const cause_kind_keywords[CAUSE_KIND_COUNT];
 
-/* A block that describes one cause: see cause_rules.h.  A text that is not given is "". */
+/* A rule block that describes one known problem (see cause_rules.h).  Omitted strings are "". */
 struct log_cause {
     const char *name;
     enum cause_kind kind;
     int line;                  /* in its file, from 1 */
-    bool means_unreachable;    /* all its rules do */
-    const char *advice;        /* what to look at or set */
-    const char *repro_command; /* the command that plays it */
+    bool means_unreachable;    /* default for all rules of the block */
+    const char *advice;        /* what to check or configure */
+    const char *repro_command; /* `repro_command`: the command that reproduces the problem */
 };
 
 struct log_rule {
-    uint32_t meanings;             /* MEANS() of each of its meanings */
-    char sends[LOG_WORD_BYTES];    /* `>ask`: a message of this name left for {who}; or "" */
-    char receives[LOG_WORD_BYTES]; /* `<ask`: one came from {who}; or "" */
-    char detail[LOG_PHRASE_BYTES]; /* what else the line says: "on request"; or "" */
+    uint32_t meanings;             /* MEANS() bits */
+    char sends[LOG_WORD_BYTES];    /* `>ask`: name of a message sent to {who}, or "" */
+    char receives[LOG_WORD_BYTES]; /* `<ask`: name of a message received from {who}, or "" */
+    char detail[LOG_PHRASE_BYTES]; /* extra text for the report, such as "on request", or "" */
     const struct log_system *system;
     int line;            /* in its file, from 1 */
-    const char *pattern; /* as written there */
-    bool is_additional;  /* `also`: it applies besides the first rule that matches */
-    bool is_shared;      /* `shared`: other programs write such lines, so they name no system */
+    const char *pattern; /* the source text */
+    bool is_additional;  /* `also`: applies in addition to the first matching rule */
+    /* `shared`: other programs write such lines too, so they do not identify the system. */
+    bool is_shared;
 
     /* Only with the meaning CAUSE. */
     const struct log_cause *cause;
-    const char *description; /* its sentence, with fields */
+    const char *description; /* `description`: template with placeholders such as {who} */
     int64_t min_duration_us; /* a line with a shorter duration does not match */
-    bool means_unreachable;  /* it says no more than that a peer does not answer */
-    uint32_t min_count;      /* fewer lines are not told */
+    bool means_unreachable;  /* only shows that a peer does not respond */
+    uint32_t min_count;      /* fewer lines are not reported */
     uint32_t min_term;       /* a line with a lower {term} is left to the rules below */
 };
 
-/* `= leads WORD`: what it takes to act as the leader. */
+/* `= leads WORD`: what a node needs to act as the leader. */
 enum leadership_model {
     LEADS_BY_MAJORITY, /* `with a majority`, the default */
-    LEADS_ALONE,       /* `alone`: it acts until it learns that it should not */
+    LEADS_ALONE,       /* `alone`: a leader keeps acting until it learns that it was replaced */
     LEADS_TOGETHER,    /* `together in WORDS`: all nodes of one group take writes */
 };
 
-/* `= runs vault for Vault`: a real system that can play what the logs show. */
+/* `= runs vault for Vault`: a real system that can reproduce what the logs show. */
 struct log_runner {
     char system[LOG_PHRASE_BYTES]; /* with its options */
-    char product[LOG_WORD_BYTES];  /* it is only for this one; or "" */
+    char product[LOG_WORD_BYTES];  /* applies only to this product; "" for any */
 };
 
 enum { LOG_RUNNERS_MAX = 2 };
 
 struct log_system {
-    const char *path;             /* of its file */
-    char name[LOG_WORD_BYTES];    /* of its file, without .logs */
+    const char *path;             /* of the rule file */
+    char name[LOG_WORD_BYTES];    /* the file name without .logs */
     char title[LOG_PHRASE_BYTES]; /* `# logs: etcd` */
     enum leadership_model leadership_model;
-    char together_in[LOG_PHRASE_BYTES]; /* those words, or "" */
-    bool has_shards;            /* `= shards`: each has a leader of its own, and no line names it */
-    char term[LOG_WORD_BYTES];  /* `= term epoch`: its word for a term; "term" */
-    char minor[LOG_WORD_BYTES]; /* `= minor metadata`: groups with this word are told of last */
-    char relies_on[LOG_PHRASE_BYTES]; /* `= relies on etcd consul`: their causes count; each name is
-                                        followed by a blank */
-    char embeds[LOG_PHRASE_BYTES];    /* `= embeds postgresql`: in the same form */
+    char together_in[LOG_PHRASE_BYTES]; /* WORDS of `together in WORDS`, or "" */
+    bool has_shards; /* `= shards`: each shard has its own leader and is not named in the logs */
+    char term[LOG_WORD_BYTES]; /* `= term epoch`: the system's word for a term; default "term" */
+    /* `= minor metadata`: groups with this word in their name are selected last. */
+    char minor[LOG_WORD_BYTES];
+    /* `= relies on etcd consul`: their cause rules also apply.  In all name lists, each name is
+     * followed by a blank. */
+    char relies_on[LOG_PHRASE_BYTES];
+    char embeds[LOG_PHRASE_BYTES]; /* `= embeds postgresql`: a name list */
     char
-        borrows[LOG_PHRASE_BYTES]; /* `= borrows vault`: its causes count in members' logs; or "" */
+        /* `= borrows vault`: its cause rules apply to the members' logs. */
+        borrows[LOG_PHRASE_BYTES];
     struct log_runner runners[LOG_RUNNERS_MAX];
     int runner_count;
-    char sentinel[LOG_WORD_BYTES];  /* `= sentinel operator`: its word for one; "sentinel" */
-    char aliases[LOG_PHRASE_BYTES]; /* `= reads valkey`: other names for --system, in the same form
-                                     */
-    char writer_keys[LOG_PHRASE_BYTES]; /* `= writer in node.name`: in the same form */
-    bool is_common;                     /* `= common`: no system, but causes that strike any */
+    /* `= sentinel operator`: the system's word for a sentinel; default "sentinel". */
+    char sentinel[LOG_WORD_BYTES];
+    char aliases[LOG_PHRASE_BYTES];     /* `= reads valkey`: a name list of aliases for --system */
+    char writer_keys[LOG_PHRASE_BYTES]; /* `= writer in node.name`: a name list of JSON keys */
+    bool is_common; /* `= common`: not a system, but causes that can affect any system */
 };
 
-/* Does the sentence of the rule have this field, such as "{who}"? */
+/* Returns true if the rule's description contains `field`, such as "{who}". */
 static inline bool rule_description_has(const struct log_rule *rule, const char *field) {
     return rule->description != NULL && strstr(rule->description, field) != NULL;
 }
 
-/* Does the rule only state names, rather than an event? */
+/* Returns true if the rule only declares names and describes no event. */
 static inline bool rule_only_declares(const struct log_rule *rule) {
     const uint32_t declaring =
         MEANS(NOTE) | MEANS(SAME) | MEANS(SENTINEL) | MEANS(PRODUCT) | MEANS(FOREIGN);
@@ -176,8 +182,8 @@ enum err rules_read(struct rule_file *self, struct slice path, struct slice text
 /* Frees `self`, which came from calloc(), and all that it owns.  NULL is allowed. */
 void rules_free(struct rule_file *self);
 
-/* Is the system in a list such as `relies_on`? */
+/* Returns true if `system` is in a name list such as `relies_on`. */
 bool rules_is_listed(const struct log_system *system, const char *names);
 
-/* Do these rules read the logs of the system with this name? */
+/* Returns true if `name` is the name or an alias of `system`. */
 bool rules_has_name(const struct log_system *system, const char *name);

@@ -1,4 +1,4 @@
-/* Finds passwords in a line that is not parsed yet, so its characters may still be escaped. */
+/* Finds passwords in an unparsed line, whose characters may still be escaped. */
 #include "logs/read/secrets.h"
 
 #include <ctype.h>
@@ -12,7 +12,7 @@
 
 /* ---- escaped characters ---------------------------------------------------------------------- */
 
-/* A character, however many strings of JSON are around it. */
+/* One character, at any depth of JSON string escaping. */
 struct character {
     char value;
     size_t backslashes; /* before it */
@@ -34,12 +34,10 @@ static struct character character_at(char *at) {
     return (struct character){ *at, backslashes, at + (*at != '\0') };
 }
 
-/* Is the character one of these, or the end of the line? */
 static bool is_end_or(char *at, const char *characters) {
     return strchr(characters, character_at(at).value) != NULL;
 }
 
-/* Consumes the next character if it is one of these. */
 static bool consume(char **at, const char *characters) {
     const struct character next = character_at(*at);
     if (next.value == '\0' || strchr(characters, next.value) == NULL)
@@ -49,7 +47,6 @@ static bool consume(char **at, const char *characters) {
     return true;
 }
 
-/* Consumes as many of these characters as there are.  Returns whether there was one. */
 static bool consume_all(char **at, const char *characters) {
     const char *start = *at;
     while (consume(at, characters))
@@ -57,7 +54,7 @@ static bool consume_all(char **at, const char *characters) {
     return *at > start;
 }
 
-/* Does a string end here, which holds the text before it? */
+/* Returns true if an enclosing quoted string ends at `at`. */
 static bool ends_string(char *at) {
     if (!consume_all(&at, "\""))
         return false;
@@ -66,7 +63,7 @@ static bool ends_string(char *at) {
     return consume(&at, ",") ? is_end_or(at, "\" {") : is_end_or(at, " \t\"");
 }
 
-/* The end of a word, which is at a blank, at one of the `stops`, or where its string ends. */
+/* Returns the end of a word: a blank, one of `stops`, or the end of the enclosing string. */
 static char *end_of_word(char *at, const char *stops) {
     while (!is_end_or(at, " \t") && !is_end_or(at, stops) && !ends_string(at)) {
         if (!consume_all(&at, "\""))
@@ -86,7 +83,7 @@ static char *redact(char *start, char *end) {
 
 /* Counts the quotes from *at on that are escaped as often as the opening one, and consumes them. */
 static size_t consume_quotes_like(char **at, struct character opening) {
-    /* Each backslash of the value itself takes up so many. */
+    /* One backslash in the value itself is escaped to this many. */
     const size_t per_backslash = 2 * (opening.backslashes + 1);
 
     for (size_t count = 0;; count++) {
@@ -101,7 +98,7 @@ static size_t consume_quotes_like(char **at, struct character opening) {
 static char *redact_quoted(char *at) {
     const struct character opening = character_at(at);
 
-    /* In a cell of CSV all quotes are doubled. */
+    /* In a CSV cell, all quotes are doubled. */
     const bool is_doubled = text_starts_with(at, "\"\"") && (at[2] == '"' || !ends_string(at));
     const size_t width = is_doubled ? 2 : 1;
     char *start = opening.end + is_doubled, *end = start;
@@ -121,7 +118,7 @@ static char *redact_quoted(char *at) {
     return redact(start, end);
 }
 
-/* Hides the value, if any, of the key that ends at `at`.  Returns where to search on. */
+/* Redacts the value, if any, of the key that ends at `at`.  Returns where to continue searching. */
 static char *redact_value(char *at) {
     const bool is_key_quoted = consume_all(&at, "\"'");
     (void)consume_all(&at, " \t");
@@ -148,7 +145,7 @@ static char *redact_value(char *at) {
 }
 
 static void redact_values(char *line) {
-    /* Every line is searched, and the `w` is the rarest letter of the keys. */
+    /* Every line is scanned, so search for `w`, the rarest letter in the keys. */
     const size_t before = strlen("pass");
     for (char *at = line; (at = strpbrk(at, "wW")) != NULL;) {
         const bool follows_pass =
@@ -165,7 +162,7 @@ static void redact_values(char *line) {
 
 /* ---- URLs ------------------------------------------------------------------------------------ */
 
-/* If "://" stands here, returns its end; otherwise NULL. */
+/* Returns the end of "://" if it starts at `at`, otherwise NULL. */
 static char *after_scheme(char *at) {
     for (const char *expected = "://"; *expected != '\0'; expected++) {
         const struct character next = character_at(at);
@@ -188,7 +185,7 @@ static void redact_in_url(char *at) {
     if (consume_all(&at, "0123456789") && is_end_or(at, "/,"))
         return;
 
-    /* People do not escape an `@` in a password, so the last one counts. */
+    /* An `@` in a password is often not escaped, so use the last one. */
     char *end = start;
     do {
         at = end_of_word(at, ":@");

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-/* Tries as many positions as a vector has bytes, first by the two ends of the part. */
+/* Tests one vector's worth of positions, filtering by the first and last byte of `part`. */
 static inline const char *find_in_vector(const char *at, struct slice part) {
     const size_t last = part.length - 1;
     const byte_vector hits =

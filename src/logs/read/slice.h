@@ -1,4 +1,4 @@
-/* Pieces of borrowed text, and classes of ASCII characters. */
+/* String slices (borrowed text) and ASCII character classes. */
 #pragma once
 
 #include <stdbool.h>
@@ -10,18 +10,16 @@
 #include <emmintrin.h>
 #endif
 
-/* Part of a borrowed text, without a NUL; all 0: none. */
+/* Borrowed text that need not be NUL-terminated.  A zeroed slice means none. */
 struct slice {
     const char *data;
     size_t length;
 };
 
-/* The bytes from `from` up to, but without, `to`; they stay borrowed. */
 static inline struct slice slice_between(const char *from, const char *to) {
     return (struct slice){ from, (size_t)(to - from) };
 }
 
-/* A whole string without its NUL; it stays borrowed. */
 static inline struct slice slice_of(const char *string) {
     return (struct slice){ string, strlen(string) };
 }
@@ -30,18 +28,17 @@ static inline bool slice_equal(struct slice a, struct slice b) {
     return a.length == b.length && (a.length == 0 || memcmp(a.data, b.data, a.length) == 0);
 }
 
-/* Has the slice exactly the bytes of this string? */
 static inline bool slice_is(struct slice slice, const char *string) {
     return slice_equal(slice, slice_of(string));
 }
 
-/* The first occurrence of a non-empty part, or NULL. */
+/* Returns the first occurrence of the non-empty `part`, or NULL. */
 const char *slice_find(struct slice slice, struct slice part);
 
-/* Is it one of these words?  Each is followed by a blank: "ts time ". */
+/* Returns true if `slice` is one of `words`, each of which is followed by a blank: "ts time ". */
 bool slice_in_list(struct slice slice, const char *words);
 
-/* Bytes that the compiler compares in one instruction, where the processor has one. */
+/* A SIMD vector of bytes. */
 typedef char byte_vector __attribute__((vector_size(16)));
 
 /* Loads a vector, which need not be aligned. */
@@ -51,7 +48,7 @@ static inline byte_vector vector_at(const char *at) {
     return bytes;
 }
 
-/* Turns the result of a comparison into a bit for each byte, the lowest for the first. */
+/* Converts a comparison result to a mask with one bit per byte, lowest bit first. */
 static inline unsigned vector_bits(byte_vector results) {
 #ifdef __SSE2__
     return (unsigned)_mm_movemask_epi8((__m128i)results);
@@ -68,7 +65,7 @@ static inline unsigned vector_bits(byte_vector results) {
 #endif
 }
 
-/* ASCII, whatever the locale. */
+/* These ignore the locale. */
 static inline bool is_digit(char c) {
     return c >= '0' && c <= '9';
 }
@@ -85,31 +82,28 @@ static inline bool is_letter(char c) {
     return is_lower((char)(c | 0x20));
 }
 
-/* Is it an ASCII letter, a digit or an underscore? */
 static inline bool is_word_char(char c) {
     return is_letter(c) || is_digit(c) || c == '_';
 }
 
-/* Is it a space or a tab? */
 static inline bool is_blank(char c) {
     return c == ' ' || c == '\t';
 }
 
-/* Returns the first byte from `at` on that is no space or tab.  There must be one. */
+/* The skip functions return the first byte outside their class.  The text must contain such a byte,
+ * for example a NUL. */
 static inline const char *skip_blanks(const char *at) {
     while (is_blank(*at))
         at++;
     return at;
 }
 
-/* Returns the first byte from `at` on that is no letter in lower case.  There must be one. */
 static inline const char *skip_lower(const char *at) {
     while (is_lower(*at))
         at++;
     return at;
 }
 
-/* Returns the first byte from `at` on that is no digit.  There must be one. */
 static inline const char *skip_digits(const char *at) {
     while (is_digit(*at))
         at++;

@@ -1,8 +1,4 @@
-/* What the path of a log tells: whose log it is, and which part of a rotated log.
- *
- * The stem of a path is the part that tells it from the others and so names the member, the node of
- * the cluster: "a" of logs/a.log.1 or of a/etcd.log.
- */
+/* Derives member names and rotation order from log paths. */
 #include "logs/read/stems.h"
 
 #include <stdlib.h>
@@ -13,7 +9,6 @@
 
 /* ---- the parts of a path --------------------------------------------------------------------- */
 
-/* The file name, without its folders. */
 static const char *base_of(const char *path) {
     const char *slash = strrchr(path, '/');
     return slash != NULL && slash[1] != '\0' ? slash + 1 : path;
@@ -42,7 +37,7 @@ static struct slice last_of(struct slice text, char separator) {
     return before != NULL ? slice_between(before + 1, text.data + text.length) : text;
 }
 
-/* Does a date begin here, as 20240305 or 2024-03? */
+/* Returns true if a date such as 20240305 or 2024-03 starts at `at`. */
 static bool is_date(const char *at) {
     return at[0] == '2' && at[1] == '0' &&
            (skip_digits(at) - at >= 8 ||
@@ -94,7 +89,7 @@ static struct slice plain_stem(const char *path) {
 /* The pod in the kubelet's NAMESPACE_POD_UID/CONTAINER/0.log, if the path has that form. */
 static struct slice pod_of(const char *path) {
     const struct slice name = name_of(path), folder = folder_of(path);
-    /* The last folder but one. */
+    /* The second-to-last folder. */
     const struct slice pod = last_of(slice_between(folder.data, last_of(folder, '/').data), '/');
     const char *first = memchr(pod.data, '_', pod.length),
                *last = memrchr(pod.data, '_', pod.length);
@@ -107,7 +102,8 @@ static struct slice pod_of(const char *path) {
 
 /* ---- stems: the part of a path that names the member ----------------------------------------- */
 
-/* Do they differ only in a final letter or number, like A and B or db1 and db2? */
+/* Returns true if `a` and `b` differ only in a final letter or number, like A and B or db1 and
+ * db2. */
 static bool are_in_series(struct slice a, struct slice b) {
     if (slice_equal(a, b) || a.length == 0 || b.length == 0)
         return false;
@@ -123,10 +119,10 @@ static bool are_in_series(struct slice a, struct slice b) {
     return slice_equal(a, b);
 }
 
-/* Do the folders name the members?  Yes for a/etcd.log b/etcd.log and a/0.log b/1.log; no for
- * redis/A.log sentinel/A.log redis/B.log.  `stems` has the plain_stem() of each path. */
+/* Returns true if the folders name the members, as in a/etcd.log b/etcd.log or a/0.log b/1.log, but
+ * not in redis/A.log sentinel/A.log redis/B.log.  `stems` holds the plain_stem() of each path. */
 static bool named_by_folder(const char *const *paths, size_t count, const struct slice *stems) {
-    /* Each path is compared with only the first so many, to avoid quadratic time. */
+    /* Limits the comparisons per path, to avoid quadratic time. */
     enum { COMPARED_MAX = 64 };
     bool name_twice = false, all_numbers = true, several_folders = false, names_in_series = false,
          folders_in_series = false;
@@ -148,7 +144,7 @@ static bool named_by_folder(const char *const *paths, size_t count, const struct
     bool one_name = true;
     for (size_t i = 1; i < count; i++)
         one_name &= slice_equal(name_of(paths[i]), name_of(paths[0]));
-    /* The files' names say nothing if they are mere numbers or all the same. */
+    /* File names are useless if they are only numbers or all the same. */
     if (several_folders && (all_numbers || (one_name && folders_in_series)))
         return true;
 

@@ -10,14 +10,15 @@ struct pool {
     struct pool_block *block; /* the newest */
     const char **names;       /* a hash table */
     size_t name_count, name_capacity;
-    size_t name_bytes; /* that the interned strings and their table take up */
+    size_t name_bytes; /* memory used by the interned strings and their table */
 };
 
-/* A NUL-terminated copy, valid until pool_free().  Returns NULL if memory runs out. */
+/* Returns a NUL-terminated copy of `text`, valid until pool_free(), or NULL if memory runs out. */
 char *pool_copy(struct pool *self, struct slice text);
 
-/* An interned copy: equal texts give the same pointer.  Returns NULL if memory runs out. */
+/* Returns an interned copy of `text` (equal texts give the same pointer), or NULL if memory runs
+ * out. */
 const char *pool_intern(struct pool *self, struct slice text);
 
-/* Frees all its strings, and leaves it empty. */
+/* Frees all strings and leaves the pool empty. */
 void pool_free(struct pool *self);

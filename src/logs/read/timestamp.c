@@ -1,7 +1,8 @@
-/* Parses time stamps and turns them into times.  A missing year, date or zone is taken from the
- * line's other stamps or from earlier lines, or else guessed.
+/* Parses timestamps and converts them to times.  A missing year, date or zone is taken from the
+ * line's other timestamps or from earlier lines, or else guessed.
  *
- * A wall time is what a stamp shows, in microseconds since 1970 as if it were UTC. */
+ * A wall time is the local time shown by a timestamp, in microseconds since 1970 as if it were UTC.
+ */
 #include "logs/read/timestamp.h"
 
 #include <stdlib.h>
@@ -15,7 +16,7 @@
 
 enum { YEAR_FIRST = 1970, YEAR_LAST = 2200, ZONE_MAX_H = 14 };
 
-/* The take functions advance *at past what they read, and leave it unchanged on failure. */
+/* The consume functions advance *at past what they read, and leave it unchanged on failure. */
 
 static bool consume(const char **at, char c) {
     if (**at != c)
@@ -24,7 +25,7 @@ static bool consume(const char **at, char c) {
     return true;
 }
 
-/* Consumes exactly so many digits into *out, if their value is from `min` to `max`. */
+/* Consumes exactly `digits` digits into *out, if their value is in [min, max]. */
 static bool consume_number(const char **at, int digits, int min, int max, int *out) {
     int value = 0;
     for (int i = 0; i < digits; i++) {
@@ -107,8 +108,8 @@ static inline bool consume_gap(const char **at) {
 
 /* ---- times of day and zones ------------------------------------------------------------------ */
 
-/* Does a line begin right behind this "AM" or "PM", as in a copy from Rancher?  A host such as
- * "PM01" follows a stamp of syslog, which has no year. */
+/* Returns true if a log line starts directly after this "AM" or "PM", as in text copied from
+ * Rancher.  Requires a year, to exclude a host such as "PM01" after a syslog timestamp. */
 static bool is_joined_to_next_line(const char *word, const struct timestamp *timestamp) {
     const char *next = word + 2;
     const bool is_klog = strchr("IWEF", *next) != NULL && skip_digits(next + 1) == next + 5;
@@ -227,9 +228,9 @@ static const char *read_zone(const char *at, struct timestamp *out) {
     return end != NULL ? end : at;
 }
 
-/* ---- stamp formats --------------------------------------------------------------------------- */
+/* ---- timestamp formats ---- */
 
-/* Reads a stamp such as "2024-03-05T07:08:09.250+01:00", "2024/03/05 07:08:09" or "2024-03-05 @
+/* Reads a timestamp such as "2024-03-05T07:08:09.250+01:00", "2024/03/05 07:08:09" or "2024-03-05 @
  * 07:08:09.250".  Returns its end, or NULL. */
 static const char *read_year_first(const char *at, struct timestamp *out) {
     if (!consume_year(&at, out))
@@ -256,14 +257,14 @@ static const char *read_year_first(const char *at, struct timestamp *out) {
     return read_zone(at, out);
 }
 
-/* Takes a month as Chinese and Japanese locales write it: a number and the sign U+6708. */
+/* Consumes a month in Chinese or Japanese notation: a number and U+6708. */
 static bool consume_numbered_month(const char **at, struct timestamp *out) {
     return (consume_number(at, 2, 1, 12, &out->month) ||
             consume_number(at, 1, 1, 9, &out->month)) &&
            consume(at, '\xe6') && consume(at, '\x9c') && consume(at, '\x88');
 }
 
-/* Reads a stamp such as "Mar  5 07:08:09", "Mar  5 07:08:09 UTC 2024" or "Mar 5, 2024 @
+/* Reads a timestamp such as "Mar  5 07:08:09", "Mar  5 07:08:09 UTC 2024" or "Mar 5, 2024 @
  * 07:08:09.250".  Returns its end, or NULL. */
 static const char *read_month_first(const char *at, struct timestamp *out) {
     if (!(consume_month_name(&at, out) || consume_numbered_month(&at, out)) || !consume(&at, ' '))
@@ -300,8 +301,8 @@ static const char *read_month_first(const char *at, struct timestamp *out) {
     return year;
 }
 
-/* Reads a stamp whose year comes last: "05 Mar 2024 07:08:09.250" (Redis, once without the year),
- * "5-Mar-2024::07:08:09" (Erlang), "05.03.2024 07:08:09" or "3/5/24, 7:08:09 AM". */
+/* Reads a timestamp whose year comes last: "05 Mar 2024 07:08:09.250" (Redis, formerly without the
+ * year), "5-Mar-2024::07:08:09" (Erlang), "05.03.2024 07:08:09" or "3/5/24, 7:08:09 AM". */
 static const char *read_year_last(const char *at, struct timestamp *out) {
     if (!consume_day(&at, out))
         return NULL;
@@ -342,7 +343,8 @@ static const char *read_year_last(const char *at, struct timestamp *out) {
     return at != NULL ? read_zone(at, out) : NULL;
 }
 
-/* Reads a stamp whose date has 6 or 8 digits: "240305  7:08:09" (MySQL), "20240305 07:08:09". */
+/* Reads a timestamp whose date has 6 or 8 digits: "240305  7:08:09" (MySQL), "20240305
+ * 07:08:09". */
 static const char *read_compact(const char *at, size_t digits, struct timestamp *out) {
     if (digits == 6 && consume_number(&at, 2, 0, 69, &out->year))
         out->year += 2000;
@@ -397,8 +399,8 @@ const char *timestamp_read(const char *at, struct timestamp *out) {
 }
 
 const char *timestamp_read_epoch(const char *at, struct timestamp *out) {
-    /* The number of whole digits (10, 13, 16 or 19) tells the unit, and a first digit from 1 to 4
-     * means the years 2001 to 2128. */
+    /* The number of integer digits (10, 13, 16 or 19) determines the unit.  A first digit from 1 to
+     * 4 means the years 2001 to 2128. */
     enum { SECOND_DIGITS = 10, US_DIGITS = 16, NS_DIGITS = 19 };
     const char *point = skip_digits(at);
     const char *end = *point == '.' && is_digit(point[1]) ? skip_digits(point + 1) : point;
@@ -417,9 +419,9 @@ const char *timestamp_read_epoch(const char *at, struct timestamp *out) {
     if (*at < '1' || *at > '4' || whole < SECOND_DIGITS || whole > NS_DIGITS || whole % 3 != 1)
         return NULL;
 
-    /* The result is 1 January 1970 with the whole time in `day_us`.  Whatever the unit, the
-     * first 16 digits, padded with zeros, are the microseconds.  Only a plain integer (after ==
-     * point) gets a coarser grain for the digits that it lacks. */
+    /* The result is 1 January 1970 with the whole time in `day_us`.  In any unit, the first 16
+     * digits, padded with zeros, are the microseconds.  Only a plain integer (after == point) gets
+     * a coarser resolution for its missing digits. */
     *out = (struct timestamp){
         .year = YEAR_FIRST, .month = 1, .day = 1, .resolution_us = 1, .has_zone = true
     };
@@ -439,19 +441,20 @@ const char *timestamp_read_epoch(const char *at, struct timestamp *out) {
 /* Time zones differ by multiples of this. */
 #define QUARTER_HOUR_US (900 * US_PER_S)
 
-/* A date without a year is in the year that brings it within this of a known time. */
+/* A date without a year gets the year that puts it within this distance of a known time. */
 #define HALF_YEAR_US (183 * US_PER_DAY)
 
 /* No time zone is further from UTC. */
 #define ZONE_MAX_US (14 * HOUR_US)
 
-/* To find a zone, adjacent lines that are this close are taken to be simultaneous. */
+/* When inferring a zone, adjacent lines this close together count as simultaneous. */
 #define ADJACENT_LINES_US (5 * US_PER_S)
 
-/* A line's date may be this much after the time when its file was last written. */
+/* A line's date may be this much later than the file's mtime. */
 #define AFTER_FILE_US (2 * US_PER_DAY)
 
-/* After a longer pause, the year is guessed from the file again, not from the previous line. */
+/* After a longer gap, the year is guessed from the file's mtime again instead of from the previous
+ * line. */
 #define SAME_YEAR_US (14 * US_PER_DAY)
 
 /* ---- dates ----------------------------------------------------------------------------------- */
@@ -464,7 +467,6 @@ static int year_of(int64_t time_us) {
     return calendar_date(time_us).year;
 }
 
-/* To the nearest multiple of `unit`. */
 static int64_t rounded(int64_t value, int64_t unit) {
     return (value + (value < 0 ? -unit : unit) / 2) / unit * unit;
 }
@@ -478,14 +480,14 @@ int64_t timestamp_year_shift_us(int64_t time_us, int64_t near_us) {
     return midnight_us(other, month, 1) - midnight_us(year, month, 1);
 }
 
-/* ---- the wall time of one stamp, counted as UTC ---------------------------------------------- */
+/* ---- wall times ---- */
 
-/* The time that a stamp shows, in this year and as if it were UTC. */
 static int64_t wall_time_in_year(const struct timestamp *timestamp, int year) {
     return midnight_us(year, timestamp->month, timestamp->day) + timestamp->day_us;
 }
 
-/* The same for a stamp with a year.  Most lines have the date of the line before them. */
+/* Returns the wall time of a timestamp with a year.  Caches the date, which rarely changes between
+ * lines. */
 static int64_t wall_time_cached(struct date_state *self, const struct timestamp *timestamp) {
     const int date = (timestamp->year * 100 + timestamp->month) * 100 + timestamp->day;
     if (date != self->cached_date) {
@@ -495,8 +497,7 @@ static int64_t wall_time_cached(struct date_state *self, const struct timestamp 
     return self->cached_midnight_us + timestamp->day_us;
 }
 
-/* The time that a stamp shows, as if it were UTC.  A missing year or date is taken from a nearby
- * time. */
+/* Returns the wall time of a timestamp, taking a missing year or date from near_us. */
 static int64_t wall_time_near(const struct timestamp *timestamp, int64_t near_us) {
     if (timestamp->year != 0)
         return wall_time_in_year(timestamp, timestamp->year);
@@ -517,16 +518,16 @@ static void shift_earlier_lines(struct date_state *self, int64_t by_us, int64_t 
     *shift_us += by_us;
 }
 
-/* Returns the wall time of a stamp that lacks its year or its whole date.  The guess is near the
- * previous line, or else as late as the file's age allows.  If that corrects earlier lines,
- * their shift is added to *shift_us. */
+/* Returns the wall time of a timestamp without a year or date.  The guess is near the previous
+ * line, or else as late as the file's mtime allows.  If this corrects earlier lines, adds their
+ * shift to *shift_us. */
 static int64_t guess_wall_time(struct date_state *self, const struct timestamp *timestamp,
                                int64_t *shift_us) {
     /* The latest that the line can be; the margin allows for an unknown zone. */
     const int64_t latest_us =
         self->modified_us + (timestamp->month != 0 ? AFTER_FILE_US : ZONE_MAX_US);
     if (timestamp->month == 0)
-        /* The result is within half a day of the time given, so a first line is not after
+        /* The result is within half a day of the reference time, so a first line is never after
          * latest_us. */
         return wall_time_near(timestamp,
                               self->has_timestamp ? self->last_us : latest_us - US_PER_DAY / 2);
@@ -559,9 +560,8 @@ static int64_t guess_wall_time(struct date_state *self, const struct timestamp *
     return wall_time_in_year(timestamp, year);
 }
 
-/* ---- dates that do not tell the day from the month ------------------------------------------- */
+/* ---- ambiguous day and month ---- */
 
-/* The other reading of such a date, if it has one. */
 static struct timestamp swapped(struct timestamp timestamp) {
     const int day = timestamp.day;
     if (day <= 12) {
@@ -577,8 +577,9 @@ static int64_t apart_us(struct timestamp a, struct timestamp b) {
     return wall_time_near(&b, a_us) - a_us;
 }
 
-/* Chooses the reading of the outermost stamp that is closer to the line's own stamp, or else the
- * one that brings the first two dates of the log closer.  Until then the month is first. */
+/* Chooses the day and month order of the outermost timestamp: the one closer to the innermost
+ * timestamp, or else the one that puts the log's first two dates closer together.  The default is
+ * month first. */
 static struct timestamp resolve_day_month_order(struct date_state *self,
                                                 const struct timestamp *timestamps, int count,
                                                 int64_t *shift_us) {
@@ -601,9 +602,8 @@ static struct timestamp resolve_day_month_order(struct date_state *self,
     return self->day_first ? other : original;
 }
 
-/* ---- the stamps of a line -------------------------------------------------------------------- */
+/* ---- lines with several timestamps ---- */
 
-/* One stamp with its year and date filled in. */
 struct resolved_time {
     int64_t wall_us;
     int32_t resolution_us;
@@ -612,32 +612,32 @@ struct resolved_time {
     bool is_syslog;
 };
 
-/* In UTC, if it has a zone. */
+/* Returns the time in UTC, if the zone is known. */
 static int64_t time_of(struct resolved_time resolved) {
     return resolved.wall_us - resolved.zone_s * US_PER_S;
 }
 
-/* Gives one of two stamps of a line the zone that makes it agree with the other. */
+/* Sets the zone of `to` so that it agrees with `from`. */
 static void infer_zone(struct resolved_time *to, struct resolved_time from) {
     to->has_zone = true;
     to->zone_s = (int32_t)(rounded(to->wall_us - time_of(from), QUARTER_HOUR_US) / US_PER_S);
 }
 
-/* Can a zone explain the difference between two stamps of a line?  If not, the inner one is not the
- * time of that line. */
+/* Returns true if a time zone can explain the difference.  Otherwise the inner timestamp is not the
+ * time of the line. */
 static bool are_same_instant(struct resolved_time outer, struct resolved_time inner) {
     return llabs(time_of(outer) - time_of(inner)) <= ZONE_MAX_US + QUARTER_HOUR_US / 2;
 }
 
-/* The time of a line with two stamps, a wrapper's (`outer`) and the program's own.  The inner stamp
- * is closer to the event, but the outer one may be more precise. */
+/* Combines a wrapper's timestamp (`outer`) with the program's (`inner`).  The inner one is closer
+ * to the event, but the outer one may be more precise. */
 static struct resolved_time combine_times(struct resolved_time outer, struct resolved_time inner) {
     if (!are_same_instant(outer, inner))
         return outer;
 
-    /* Bring both to one zone.  Two stamps without a zone that are an hour or more apart are in
-     * different ones.  Syslog's then counts, as other lines have no second stamp; a viewer's does
-     * not. */
+    /* Convert both to one zone.  Two timestamps without a zone that are an hour or more apart are
+     * in different zones.  Syslog's zone then wins, because other lines have only that timestamp.
+     * A log viewer's does not. */
     if (outer.has_zone && !inner.has_zone)
         infer_zone(&inner, outer);
     else if (inner.has_zone && !outer.has_zone)
@@ -648,19 +648,19 @@ static struct resolved_time combine_times(struct resolved_time outer, struct res
 
     const int64_t later_us = time_of(outer) - time_of(inner);
 
-    /* The outer stamp gives the fraction of the second that the inner one lacks.  If that is 0, it
-     * was probably copied from the inner one, as Kibana's is. */
+    /* The outer timestamp supplies the fraction of a second that the inner one omits.  A fraction
+     * of 0 was probably copied from the inner one, as Kibana does. */
     const bool refines = inner.resolution_us == US_PER_S && later_us > 0 && later_us < US_PER_S;
     return refines ? outer : inner;
 }
 
 /* ---- lines with and without a zone in one log ------------------------------------------------ */
 
-/* In a log where only some stamps have a zone, learns that of the others from two stamps of about
- * the same moment: local_us without a zone, utc_us with one. */
+/* Infers the zone of timestamps without one from two nearly simultaneous timestamps: local_us
+ * without a zone, and utc_us with one. */
 static void learn_local_zone(struct date_state *self, int64_t local_us, int64_t utc_us) {
     const int64_t zone_us = rounded(local_us - utc_us, QUARTER_HOUR_US);
-    /* It is learnt once, and only from a difference that is very nearly that of a real zone. */
+    /* Infer it only once, and only from a difference that is very close to a real zone offset. */
     if (self->is_local_zone_known || llabs(zone_us) > ZONE_MAX_US ||
         llabs(local_us - utc_us - zone_us) > ADJACENT_LINES_US)
         return;
@@ -668,8 +668,7 @@ static void learn_local_zone(struct date_state *self, int64_t local_us, int64_t 
     self->local_zone_s = (int32_t)(zone_us / US_PER_S);
 }
 
-/* Converts the time of a line to UTC as far as its zone is known, and stores it in `last_us`.
- * `outermost` is the first of its stamps. */
+/* Converts the time of a line to UTC as far as its zone is known, and stores it in `last_us`. */
 static void apply_zone(struct date_state *self, struct resolved_time resolved,
                        struct resolved_time outermost, int64_t *shift_us) {
     if (!resolved.has_zone) {
@@ -677,9 +676,8 @@ static void apply_zone(struct date_state *self, struct resolved_time resolved,
             learn_local_zone(self, resolved.wall_us, self->last_us);
         self->last_us = resolved.wall_us - self->local_zone_s * US_PER_S;
     } else {
-        /* Until the zone of stamps without one is known, guess that it is this line's.  It can
-         * be learnt from this line's outermost stamp or from the previous line, if that has
-         * none. */
+        /* Until the local zone is known, assume this line's zone.  Try to infer it from this line's
+         * outermost timestamp or from the previous line, if those have no zone. */
         const int64_t last_wall_us = self->last_us + self->local_zone_s * US_PER_S;
         if (!self->is_local_zone_known)
             self->local_zone_s = resolved.zone_s;
@@ -687,7 +685,7 @@ static void apply_zone(struct date_state *self, struct resolved_time resolved,
             learn_local_zone(self, outermost.wall_us, time_of(resolved));
         if (self->has_timestamp && !self->last_has_zone)
             learn_local_zone(self, last_wall_us, time_of(resolved));
-        /* This is the first stamp with a zone, so all earlier times move to UTC. */
+        /* This is the first timestamp with a zone, so shift all earlier times to UTC. */
         if (self->has_timestamp && !self->has_zone)
             *shift_us -= self->local_zone_s * US_PER_S;
 
@@ -702,7 +700,8 @@ static void apply_zone(struct date_state *self, struct resolved_time resolved,
 
 /* ---- the time of a line ---------------------------------------------------------------------- */
 
-/* Is this stamp complete, and in the same zone as those before it?  Nearly all are. */
+/* Returns true if the timestamp is complete and in the same zone as the previous ones, which is the
+ * common case. */
 static bool is_fast_path(const struct date_state *self, const struct timestamp *timestamp) {
     return self->has_year && timestamp->year != 0 && !timestamp->is_order_ambiguous &&
            timestamp->has_zone == self->last_has_zone && timestamp->zone_s == self->zone_s &&
@@ -731,10 +730,10 @@ bool timestamp_resolve(struct date_state *self, const struct timestamp *timestam
         timestamps = reordered;
     }
 
-    /* The stamp with the most complete date supplies what the others lack. */
+    /* The timestamp with the most complete date supplies the missing parts of the others. */
     const struct timestamp *anchor = timestamps;
     for (int i = 1; i < count; i++) {
-        /* A year beats no year, and a date beats a time of day alone; of equals the first stays. */
+        /* Prefer a year to no year, and a date to a bare time of day.  On a tie, keep the first. */
         if (timestamps[i].year != 0 ? anchor->year == 0
                                     : timestamps[i].month != 0 && anchor->month == 0)
             anchor = &timestamps[i];
@@ -743,7 +742,7 @@ bool timestamp_resolve(struct date_state *self, const struct timestamp *timestam
     const int64_t near_us = anchor->year != 0 ? wall_time_cached(self, anchor)
                                               : guess_wall_time(self, anchor, shift_us);
 
-    /* The first stamp with a year corrects what was guessed for earlier lines. */
+    /* The first timestamp with a year corrects the guesses for earlier lines. */
     if (anchor->year != 0) {
         if (self->has_timestamp && !self->has_date)
             shift_earlier_lines(self, rounded(near_us - self->last_us, US_PER_DAY), shift_us);
@@ -762,7 +761,7 @@ bool timestamp_resolve(struct date_state *self, const struct timestamp *timestam
                                     timestamp->zone_s, timestamp->form == TIMESTAMP_SYSLOG };
     }
 
-    /* Combine the stamps, from the outside in. */
+    /* Combine the timestamps, outermost first. */
     struct resolved_time resolved = resolved_times[0];
     for (int i = 1; i < count; i++)
         resolved = combine_times(resolved, resolved_times[i]);

@@ -1,4 +1,4 @@
-/* Time stamps: parsing them, and finding the year, date and zone that they leave out. */
+/* Parses timestamps and infers a missing year, date or time zone. */
 #pragma once
 
 #include <stdbool.h>
@@ -15,52 +15,56 @@ enum timestamp_form {
 
 struct timestamp {
     enum timestamp_form form;
-    int year;              /* 0: not given */
+    int year;              /* 0 if absent */
     int month, day;        /* from 1; 0 with TIMESTAMP_TIME_ONLY */
-    int64_t day_us;        /* since midnight; an epoch time is all in here */
-    int32_t resolution_us; /* the value of its last digit, 1 to a million */
+    int64_t day_us;        /* since midnight; holds the whole value of an epoch time */
+    int32_t resolution_us; /* value of the last digit, from 1 to 1000000 */
     bool has_zone;
-    bool is_order_ambiguous; /* its format does not tell the day from the month: "03/05/2024" */
+    bool is_order_ambiguous; /* day and month could be swapped: "03/05/2024" */
     int32_t zone_s;          /* east of UTC */
 };
 
-/* Parses the stamp that starts exactly at `at`.  Returns its end, or NULL if there is none. */
+/* Parses the timestamp that starts exactly at `at`.  Returns its end, or NULL if there is none. */
 const char *timestamp_read(const char *at, struct timestamp *out);
 
-/* Parses the epoch time that starts exactly at `at`, and returns its end or NULL.  It is in s, ms,
- * µs or ns, from 2001 on: "1709622489.25", "1.7096e+09". */
+/* Parses the epoch time that starts exactly at `at`, and returns its end or NULL.  Accepts s, ms,
+ * µs or ns from 2001 on: "1709622489.25", "1.7096e+09". */
 const char *timestamp_read_epoch(const char *at, struct timestamp *out);
 
-/* What earlier lines have shown about year, date and zone.  Starts zeroed, except `modified_us`. */
+/* Year, date and zone information gathered from earlier lines.  Starts zeroed, except
+ * `modified_us`. */
 struct date_state {
-    int64_t modified_us;               /* when the file was last written to, or now */
-    bool has_timestamp;                /* there was a stamp */
-    bool has_date, has_year, has_zone; /* one had a date, a year, a zone */
+    int64_t modified_us; /* the file's mtime, or the current time */
+    bool has_timestamp;
+    bool has_date, has_year, has_zone; /* seen in any timestamp so far */
     int32_t zone_s;
     int64_t last_us; /* of the previous line */
     bool last_has_zone;
-    bool is_local_zone_known; /* in a log with both kinds, the zone of unzoned stamps is known */
-    int32_t local_zone_s;     /* that zone, or else a guess */
-    int64_t unzoned_surplus;  /* lines without a zone minus lines with one */
-    /* Of dates such as 03/05/2024: the first one, and what the next different one has shown. */
+    /* In a log that mixes timestamps with and without a zone: the zone of the latter is known. */
+    bool is_local_zone_known;
+    int32_t local_zone_s;    /* that zone, or a guess */
+    int64_t unzoned_surplus; /* lines without a zone minus lines with one */
+    /* For dates such as 03/05/2024: the first one seen, and the order inferred from the next
+     * different one. */
     struct timestamp first_ambiguous;
     bool is_order_known, day_first;
-    int cached_date;            /* the last date with a year, as 20240305 … */
-    int64_t cached_midnight_us; /* … and its beginning */
+    int cached_date;            /* the last date with a year, as 20240305 */
+    int64_t cached_midnight_us; /* the start of cached_date */
 };
 
 enum { TIMESTAMPS_MAX = 4 };
 
-/* The time of a line with 1 to TIMESTAMPS_MAX stamps, outermost first.  False: they do not give
- * one. *shift_us must be added to all earlier results: a year or zone has become known. */
+/* Computes the time of a line from its 1 to TIMESTAMPS_MAX timestamps, outermost first.  Returns
+ * false if they do not determine a time.  If the line reveals a year or zone, *shift_us must be
+ * added to all earlier results. */
 bool timestamp_resolve(struct date_state *self, const struct timestamp *timestamps, int count,
                        struct span *out, int64_t *shift_us);
 
-/* The shift by whole years that brings a time closest to another. */
+/* Returns the shift by whole years that brings time_us closest to near_us. */
 int64_t timestamp_year_shift_us(int64_t time_us, int64_t near_us);
 
-/* Does a date such as 2024/03/05 begin here?  Go's standard logger writes those, and puts no blank
- * between them and a tag of the program's choice: "raft2024/03/05". */
+/* Returns true if a date such as 2024/03/05 starts at `at`.  Go's standard logger writes such dates
+ * directly after the program's prefix: "raft2024/03/05". */
 static inline bool timestamp_may_follow_tag(const char *at) {
     return skip_digits(at) - at == 4 && at[4] == '/';
 }

@@ -1,4 +1,4 @@
-/* Each remark is one item. */
+/* Writes the caveats of the log report, one list item each. */
 #include "logs/report/caveats.h"
 
 #include <stdarg.h>
@@ -99,10 +99,9 @@ static void add_clock_caveats(struct caveats *self, const struct log_clock *cloc
             node.data, sent.data, received.data);
 }
 
-/* The pairs of nodes for which something holds. */
 struct pairs {
     int count;
-    struct log_phrase first, second; /* the names in one of them */
+    struct log_phrase first, second; /* the names in the first such pair */
 };
 
 static struct pairs find_pairs(const struct log_formatter *formatter,

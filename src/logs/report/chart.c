@@ -1,4 +1,4 @@
-/* Each bar lies between two lines.  Time 0 is that of the earliest entry. */
+/* Draws the leadership chart.  Each bar spans two log lines.  Time 0 is the earliest entry. */
 #include "logs/report/chart.h"
 
 #include <stdlib.h>
@@ -18,7 +18,7 @@ struct bar {
 struct chart {
     const struct log_formatter *formatter;
     struct timeline *timeline;
-    uint8_t nodes[NODES_MAX]; /* of the lanes */
+    uint8_t nodes[NODES_MAX]; /* the node of each lane */
     LIST(struct bar) bars;
     bool is_out_of_lanes;
 };
@@ -57,7 +57,7 @@ static int by_start(const void *left, const void *right) {
                                               : compare(a->first - b->first, 0);
 }
 
-/* An instant gets a microsecond, to be seen. */
+/* A bar of zero length is widened to a microsecond, so that it is visible. */
 static void draw_bars(struct chart *self) {
     list_sort(&self->bars, by_start);
     LIST_EACH (const struct bar, bar, &self->bars) {

@@ -1,4 +1,5 @@
-/* The sentence for a line comes from its meaning, and that for a problem from the rules. */
+/* Formats log entries.  The text for a line comes from its meaning, and the text for a problem from
+ * its rule. */
 #include "logs/report/log_format.h"
 
 #include <strings.h>
@@ -100,7 +101,7 @@ struct short_text log_format_second(const struct log_formatter *self, int64_t at
     return time_text(self, at_us, 0);
 }
 
-enum { SECONDS_MAX = 100 }; /* a longer time is given in minutes */
+enum { SECONDS_MAX = 100 }; /* longer durations are shown in minutes */
 
 static long long rounded(int64_t us, int64_t unit_us) {
     return (us + unit_us / 2) / unit_us;
@@ -126,7 +127,7 @@ struct short_text log_format_interval(struct interval interval) {
     return s == 0 ? short_format("a second or less") : short_format("about %lld s", s);
 }
 
-/* ---- names and places ------------------------------------------------------------------------ */
+/* ---- names and locations ---- */
 
 const char *log_format_path(const struct log_formatter *self, const char *path) {
     return strncmp(path, self->log->path, self->folder_bytes) == 0 ? path + self->folder_bytes
@@ -187,13 +188,12 @@ const char *log_format_peer(const struct log_formatter *self, const struct log_e
 
 /* ---- lines ----------------------------------------------------------------------------------- */
 
-/* What a line says of its writer, the most telling meaning first. */
+/* The phrase for each meaning, in order of priority. */
 static const struct action_phrase {
     uint32_t means;
-    const char *without_peer; /* if it names no other node */
-    const char *with_peer;    /* before the name of that node; or NULL */
-    const char
-        *multi_leader; /* where nodes lead together, before the name of their group; or NULL */
+    const char *without_peer; /* if the line names no other node */
+    const char *with_peer;    /* precedes the other node's name; may be NULL */
+    const char *multi_leader; /* with LEADS_TOGETHER, precedes the group's name; may be NULL */
 } action_phrases[] = {
     { MEANS(STOP), "began to shut down", NULL, NULL },
     { MEANS(CRASHED), "logged a crash", NULL, NULL },
@@ -261,7 +261,7 @@ static struct log_phrase problem_text(const struct fact *fact, const char *write
     struct log_phrase phrase;
     struct text out = text_of(&phrase);
 
-    /* The parser has made sure that each brace begins a known field. */
+    /* The parser has verified that each brace starts a known field. */
     const char *rest = fact->rule->description;
     for (const char *field; (field = strchr(rest, '{')) != NULL; rest = strchr(field, '}') + 1) {
         text_add_n(&out, rest, (size_t)(field - rest));
@@ -282,7 +282,7 @@ struct log_phrase log_format_entry(const struct log_formatter *self,
     const struct log_phrase writer = short_name(self, entry->writer);
     const char *other = log_format_peer(self, entry);
 
-    /* The rules put their own noun before a number. */
+    /* A numeric peer stays bare, because the rule's text supplies the noun. */
     if (entry->fact->rule->cause != NULL)
         return problem_text(entry->fact, writer.data,
                             *skip_digits(other) == '\0' ? other : short_name(self, other).data);

@@ -1,4 +1,5 @@
-/* The three parts of the answer.  No statement goes beyond its lines, and each names them. */
+/* Renders the three sections of the log report: leaders, timeline and problems.  Every statement
+ * cites the log lines that support it. */
 #include "logs/report/log_report.h"
 
 #include "core/base/text.h"
@@ -8,7 +9,7 @@
 
 enum { SENTENCE_BYTES = 4096 };
 
-/* The most rows of each list. */
+/* Maximum number of rows in each list. */
 struct limits {
     size_t leaderships, overlaps, changes, problems_of_kind, notes;
 };
@@ -20,7 +21,6 @@ struct log_report {
     struct limits limits;
 };
 
-/* How many rows at the beginning of a list are left out. */
 static size_t excess(size_t count, size_t limit) {
     return count > limit ? count - limit : 0;
 }
@@ -41,9 +41,8 @@ static void add_counts(const struct log_report *self) {
                  changes, plural(changes), problems, plural(problems));
 }
 
-/* ---- who led --------------------------------------------------------------------------------- */
+/* ---- leaders ---- */
 
-/* Adds what follows the last line of a lead. */
 static void add_ending(const struct log_report *self, const struct leadership *leadership,
                        struct text *out) {
     const struct log_formatter *formatter = &self->formatter;
@@ -183,7 +182,7 @@ static void add_problem(const struct log_report *self, const struct problem *pro
     document_add(self->out, BLOCK_ITEM, "%s)", text.data);
 }
 
-/* Adds the problems from one block of rules, one of their lines, and the advice. */
+/* Adds the problems from one rule block, a sample line, and the advice. */
 static void add_problem_group(const struct log_report *self, const struct problem *problems,
                               size_t count) {
     const struct log_formatter *formatter = &self->formatter;
@@ -226,7 +225,7 @@ static void add_problems(const struct log_report *self) {
     }
 }
 
-/* ---- the answer ------------------------------------------------------------------------------ */
+/* ---- report ---- */
 
 void log_report_add(struct document *out, const struct analysis *analysis,
                     enum log_report_detail detail, struct timeline *timeline) {

@@ -1,4 +1,4 @@
-/* Times are those of the common clock, and names are whole. */
+/* Writes the log report as JSON.  Times are on the common clock, and names are not abbreviated. */
 #include "logs/report/log_report_json.h"
 
 #include <stdlib.h>
@@ -15,7 +15,7 @@ struct json_report {
     struct log_formatter formatter;
 };
 
-/* TIME_NEVER is null. */
+/* Writes null for TIME_NEVER. */
 static void put_time(struct writer *out, const char *key, int64_t at_us) {
     if (at_us == TIME_NEVER) {
         writer_literal(out, key, "null");
@@ -30,7 +30,7 @@ static void put_time(struct writer *out, const char *key, int64_t at_us) {
     writer_put(out, key, text.data);
 }
 
-/* TIME_NEVER is null. */
+/* Writes null for TIME_NEVER. */
 static void put_seconds(struct writer *out, const char *key, int64_t us) {
     const struct short_text size = short_decimal(llabs(us), US_PER_S);
     writer_literal(out, key,
@@ -68,7 +68,6 @@ static void put_period(struct writer *out, const struct log_entry *first,
     put_line(out, "last_line", last);
 }
 
-/* Puts what one line says. */
 static void put_statement(const struct json_report *self, const struct log_entry *entry) {
     const struct log_phrase description = log_format_entry(&self->formatter, entry);
     if (entry->fact->rule->cause != NULL)

@@ -1,4 +1,4 @@
-/* Prints how one line of a log is understood: its time, its writer and the rules that match. */
+/* Prints how one log line is parsed: its time, its writer and the rules that match. */
 #include "logs/report/one_line.h"
 
 #include <stdio.h>
@@ -13,14 +13,12 @@
 #include "logs/read/rules.h"
 #include "runtime/io/print.h"
 
-/* Prints a name and its value in two columns, unless the value is empty. */
 static void print_row(const char *name, const char *value) {
     if (*value != '\0')
         print(stdout, "%-8s %s\n", name, value);
 }
 
-/* Prints the line's time in its own zone and as precisely as its stamp gives it, and says what
- * the stamp lacks: zone, year or date. */
+/* Prints the line's time in its own zone and resolution, and notes a missing zone, year or date. */
 static void print_time(const struct parsed_line_info *line) {
     if (!line->has_timestamp) {
         print_row("time", "none");
@@ -30,7 +28,7 @@ static void print_time(const struct parsed_line_info *line) {
     struct text text = text_local(120);
     const int64_t wall_us = line->at.from_us + line->zone_s * US_PER_S;
 
-    /* The span is as wide as the stamp is coarse: each factor of ten costs one decimal. */
+    /* Each factor of ten in the span's width removes one decimal. */
     int digits = 6;
     for (int64_t width_us = line->at.to_us - line->at.from_us; width_us > 0; width_us /= 10)
         digits--;
@@ -50,8 +48,6 @@ static void print_time(const struct parsed_line_info *line) {
     print_row("time", text.data);
 }
 
-/* Prints one match of the line: the rule, what it means, and what each field of its pattern,
- * such as {who}, has captured. */
 static void print_fact(const struct fact *fact) {
     const struct log_rule *rule = fact->rule;
     print(stdout, "\n");

@@ -1,5 +1,5 @@
-/* Looks up the files of assets/ that are built into the program: scenarios (`builtins`), pages of
- * the manual, example node programs (`example_programs`) and help texts. */
+/* Looks up the embedded files from assets/: scenarios, manual pages, example programs and help
+ * texts. */
 #include "runtime/io/builtin.h"
 
 #include <string.h>

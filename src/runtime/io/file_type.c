@@ -1,5 +1,4 @@
-/* Tells from its first lines whether a file is one of our traces, which have a JSON object on each
- * line, or something else, which may be a log. */
+/* Detects the type of an input file.  A trace has one JSON object per line. */
 #include "runtime/io/file_type.h"
 
 #include <string.h>
@@ -11,8 +10,7 @@
 #include "core/base/text.h"
 #include "runtime/io/lines.h"
 
-/* Is it a line of a trace?  One that is torn is known by how it begins, if more than the common
- * start is left; one that another program has reformatted is known by its keys. */
+/* Recognizes a truncated trace line by its prefix, and a reformatted one by its keys. */
 static bool is_trace_line(const char *line, size_t bytes) {
     static const char *const prefixes[] = { TRACE_BEGIN, "{\"type\":\"event\",\"t_us\"",
                                             "{\"type\":\"event\"}", "{\"type\":\"verdict\"" };
@@ -38,8 +36,8 @@ static bool is_trace_line(const char *line, size_t bytes) {
     return event_keys > 1;
 }
 
-/* Reads ahead until `unread` holds the first line that has more than a `{`, unless that is too long
- * or the file has none.  No line may have been taken yet. */
+/* Reads ahead until `unread` holds the first line with more than a `{`, unless that line is too
+ * long or missing.  No line may have been consumed yet. */
 static enum err read_first_line(struct lines *self, struct err_info *info) {
     enum err err = ERR_NONE;
     bool ended = false, has_text = false;
@@ -59,7 +57,7 @@ static enum err read_first_line(struct lines *self, struct err_info *info) {
     return err;
 }
 
-/* A pipe may have brought only a line of progress so far. */
+/* A progress line also counts, since a pipe may not have delivered the results yet. */
 static bool has_results(const char *text, size_t bytes) {
     static const char progress[] = "ringleader: ";
     if (bytes == 0 || is_trace_line(text, bytes))
@@ -94,9 +92,8 @@ enum err file_type_peek(struct lines *file, const char *path, enum file_type *ou
         const char *newline = memchr(at, '\n', (size_t)(end - at));
         const size_t bytes = (size_t)((newline != NULL ? newline : end) - at);
 
-        /* An overlong line from a device or pipe may never end.  It is called a trace, because
-         * the trace reader refuses it.  In a regular file it may be a long hole at the start of
-         * a log. */
+        /* An overlong line from a device or pipe may never end, so it is left to the trace reader,
+         * which rejects it.  In a regular file it may be a hole at the start of a log. */
         const bool endless = bytes > file->bytes_max && file->file_bytes == 0;
 
         /* Count only lines that are not empty. */

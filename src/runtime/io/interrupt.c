@@ -1,4 +1,4 @@
-/* Signals that end a command which has something to clean up. */
+/* Signal handlers for graceful shutdown. */
 #include "runtime/io/interrupt.h"
 
 #include <signal.h>
@@ -9,20 +9,19 @@
 #include "core/base/error.h"
 #include "core/base/macros.h"
 
-enum { GRACE_S = 2 };       /* for cleaning up, which takes some milliseconds */
+enum { GRACE_S = 2 };       /* cleanup normally takes milliseconds */
 enum { SLOW_GRACE_S = 15 }; /* for ending slow nodes and removing their files */
 
-static atomic_int pending_signal; /* set by a handler on any thread, read by all */
+static atomic_int pending_signal; /* set by the handler, on any thread */
 
-/* Notes the first signal for the command to find, and gives it GRACE_S seconds to clean up. */
+/* Records the first signal and starts the grace period. */
 static void on_signal(int number) {
     int none = 0;
     if (atomic_compare_exchange_strong(&pending_signal, &none, number))
         (void)alarm(GRACE_S);
 }
 
-/* Ends a program that still runs after its time for cleaning up: a write may block for ever on a
- * pipe that nobody reads. */
+/* Forces an exit after the grace period, since a write to an unread pipe can block forever. */
 static void on_alarm(int number) {
     (void)number;
     _exit(EXIT_SIGNAL_BASE + pending_signal);
@@ -39,7 +38,7 @@ void signals_install(void) {
     for (size_t i = 0; i < COUNT_OF(signals); i++) {
         struct sigaction previous;
         sigaction(signals[i], NULL, &previous);
-        /* nohup and friends: what was ignored stays ignored */
+        /* Ignored signals stay ignored, as under nohup. */
         if (previous.sa_handler != SIG_IGN)
             sigaction(signals[i], &action, NULL);
     }

@@ -24,8 +24,8 @@ enum err lines_error(const struct lines *self, int column, const char *message,
                         column, text_temp("%s", message));
 }
 
-/* Describes errno.  A path that names no file is the user's mistake (ERR_TRACE); all else is an
- * error of the system (ERR_READ). */
+/* Describes errno.  A path that is not a file is a usage error (ERR_TRACE); anything else is a
+ * system error (ERR_READ). */
 static enum err cannot_read(const char *path, struct err_info *info) {
     const int error = errno;
     err_info_set(info, "cannot read %.200s: %s", path, strerror(error));

@@ -1,5 +1,4 @@
-/* Prints reference tables and paragraphs, either as wrapped text for --help, `help` and `list`, or
- * as Markdown for the man page. */
+/* Formats help tables and paragraphs as wrapped text or Markdown. */
 #include "runtime/io/manual.h"
 
 #include <stdio.h>
@@ -8,11 +7,11 @@
 #include "core/base/text.h"
 #include "runtime/io/print.h"
 
-#define MARKUP "\\`*_[]<>#|^~" /* what has a meaning in Markdown */
+#define MARKUP "\\`*_[]<>#|^~" /* characters that are special in Markdown */
 
 enum {
     PARAGRAPH_BYTES = 4096,
-    DESCRIPTION_COLUMNS_MIN = 30, /* with less room, a description goes below its name */
+    DESCRIPTION_COLUMNS_MIN = 30, /* if narrower, the description goes below its name */
 };
 
 /* ---- wrapping -------------------------------------------------------------------------------- */

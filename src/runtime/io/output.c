@@ -1,5 +1,5 @@
-/* Files that a command writes, and stdout.  The aim is never to destroy a file by mistake, and
- * never to lose output unnoticed.  The path "-" is stdout, or for an input stdin. */
+/* Output files and stdout.  Never overwrites a file by accident, and never loses output silently.
+ * The path "-" means stdout, or stdin for an input. */
 #include "runtime/io/output.h"
 
 #include <errno.h>
@@ -17,7 +17,7 @@
 #include "runtime/io/print.h"
 #include "runtime/threads/waiting.h"
 
-/* For each kind of output: its name in messages, and how such a file begins. */
+/* For each kind of output: its name in messages, and the first bytes of such a file. */
 static const struct {
     const char *name, *signature;
 } kinds[] = {
@@ -32,7 +32,8 @@ enum err output_error(const char *path, enum err err, const char *reason, struct
     return err_describe(info, err, "cannot write %.200s: %s", path, reason);
 }
 
-/* Does `path` name the file of this status?  It may be NULL, or "-" for stdin. */
+/* Returns true if `path` is the file described by `status`.  `path` may be NULL, or "-" for
+ * stdin. */
 static bool is_same_file(const char *path, const struct stat *status) {
     struct stat other;
     if (path == NULL)
@@ -49,8 +50,8 @@ enum err output_check(struct overwrite_policy policy, const char *path, enum out
     if (text_equal(path, "-") || stat(path, &status) != 0 || !S_ISREG(status.st_mode))
         return ERR_NONE;
 
-    /* The command's other files are the script of keys that it plays, the trace that it writes,
-     * and its inputs.  When the trace is what is checked, it must not conflict with itself. */
+    /* The file must not be the key script, the output trace or an input.  The trace does not
+     * conflict with itself. */
     bool in_use = is_same_file(policy.key_script, &status) ||
                   (kind != OUTPUT_TRACE && is_same_file(policy.trace, &status));
     for (int i = 0; i < policy.input_count; i++)
@@ -60,7 +61,7 @@ enum err output_check(struct overwrite_policy policy, const char *path, enum out
     if (status.st_size == 0 || policy.force)
         return ERR_NONE;
 
-    /* The kind of a file is told from its first bytes; `head` is longer than any kinds[].begins. */
+    /* The first bytes identify the kind; `head` is longer than any kinds[].signature. */
     char head[40] = "";
     const int file = open(path, O_RDONLY | O_CLOEXEC);
     const bool same_kind = file >= 0 && read(file, head, sizeof head - 1) > 0 &&
@@ -76,7 +77,7 @@ enum err output_check(struct overwrite_policy policy, const char *path, enum out
         kinds[kind].name);
 }
 
-/* Returns 0 if the file could be opened for writing, or else the errno that says why not. */
+/* Returns 0 if the file could be opened for writing, otherwise an errno value. */
 static int try_writing(const char *path) {
     struct stat status;
     if (stat(path, &status) == 0) {
@@ -85,7 +86,7 @@ static int try_writing(const char *path) {
         return access(path, W_OK) == 0 ? 0 : errno;
     }
 
-    /* A link to a file that does not exist yet counts as existing here, and is no obstacle. */
+    /* A dangling symlink gives EEXIST, but is writable. */
     const int file = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
     if (file < 0)
         return errno == EEXIST ? 0 : errno;
@@ -149,7 +150,7 @@ bool output_is_step_summary(const char *path) {
     return summary != NULL && summary[0] != '\0' && text_equal(path, summary);
 }
 
-/* Does every folder on the path lie below the working directory, and is none of them a link? */
+/* Returns true if every folder in `path` is below the working directory and none is a symlink. */
 static bool is_below_working_directory(const char *path) {
     for (const char *name = path, *slash; (slash = strchr(name, '/')) != NULL; name = slash + 1) {
         struct text folder = text_local(PATH_MAX);
@@ -159,8 +160,8 @@ static bool is_below_working_directory(const char *path) {
         /* An empty name means an absolute path, or two slashes in a row. */
         if (slash == name || text_starts_with(name, "../"))
             return false;
-        /* lstat() does not follow links, so a link is no folder to it.  A folder that is missing
-         * passes here, and makes the creation of the file fail. */
+        /* lstat() reports a symlink as a non-directory.  A missing folder passes here, and fails
+         * when the file is created. */
         if (lstat(folder.data, &status) == 0 && !S_ISDIR(status.st_mode))
             return false;
     }
@@ -226,7 +227,7 @@ int output_end(int exit_code) {
     output_record_error(stdout);
     if (output_errno == 0)
         output_errno = errno; /* fflush() failed without marking the stream */
-    /* A reader that has gone (`| head -1`) is no error, nor is the run that it cut short. */
+    /* A closed pipe (`| head -1`) is not an error, and neither is a run that it interrupted. */
     if (output_errno == EPIPE)
         return exit_code == EXIT_INCONCLUSIVE ? EXIT_PASS : exit_code;
 

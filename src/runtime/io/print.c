@@ -1,4 +1,4 @@
-/* Printing for people. */
+/* Terminal-safe printing. */
 #include "runtime/io/print.h"
 
 #include <langinfo.h>

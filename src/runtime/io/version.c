@@ -1,4 +1,4 @@
-/* The program's name and version.  main() replaces this value, which unit tests keep. */
+/* The default version string, which main() replaces. */
 #include "runtime/io/version.h"
 
 const char *program_version = "ringleader";

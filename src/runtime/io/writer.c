@@ -1,4 +1,4 @@
-/* Writes the values, objects and lists of JSON. */
+/* A streaming JSON writer. */
 #include "runtime/io/writer.h"
 
 #include <inttypes.h>
@@ -9,8 +9,7 @@
 #include "core/trace/summary.h"
 #include "runtime/io/print.h"
 
-/* Prints what comes before a JSON value: a comma if it is not the first, and its key if it has
- * one. */
+/* Writes the comma and the key that precede a value, where needed. */
 static void begin_value(struct writer *self, const char *key) {
     if (self->needs_comma)
         fputc(',', self->out);

@@ -1,12 +1,11 @@
-/* Runs the user's programs as the nodes of a cluster.  The host writes each program JSON lines
- * (its `init`, messages, and a `wake` when its timer runs out), and carries out the lines that
- * it answers: messages, a `store` to its disk, and a `state` that reports its role, term, leader
- * and next wake.
+/* Runs the user's programs as the nodes of a cluster.  Each program receives JSON lines (`init`,
+ * messages, and `wake` when its timer expires).  It responds with messages, a `store` to its disk,
+ * and a `state` with its role, term, leader and next wake.
  *
- * The on_... functions are the callbacks of program_nodes.
+ * The on_*() functions are the callbacks of program_nodes.
  *
- * Programs that were written for Maelstrom send no `state`.  Their roles are inferred: the
- * option --set leader-sends names a type of message that only a leader sends.
+ * Programs written for Maelstrom send no `state`.  Their roles are inferred from --set
+ * leader-sends, which names a message type that only leaders send.
  */
 #include "runtime/program/host.h"
 
@@ -41,9 +40,9 @@
 #include "runtime/threads/sys.h"
 
 #define SEED_BOUND 0x80000000u
-#define RELAY_US (500 * US_PER_MS) /* a node relays a message this soon, or not at all */
-/* Between the streams of two nodes, so that neighbouring seeds have nothing in common.  Recorded
- * runs depend on this number. */
+#define RELAY_US (500 * US_PER_MS) /* maximum delay for a message to count as relayed */
+/* Offset between the nodes' random streams, so that adjacent seeds are unrelated.  Recorded runs
+ * depend on this value. */
 enum { SEED_STRIDE = 1054 };
 
 /* ---- errors ------------------------------------------------------------------------- */
@@ -75,8 +74,8 @@ void host_set_missed_timeout(struct host *self, int64_t limit_us) {
 
 void host_report_protocol_error(struct host *self, uint8_t node, enum protocol_error error,
                                 const char *format, ...) {
-    /* `was_reported`: this kind has been reported.  A node's own bits keep its process from being
-     * reused in another run (pool.c), which a remark is no reason for. */
+    /* A node's own error bits prevent the reuse of its process (pool.c), which a note should
+     * not. */
     const bool was_reported = (self->protocol_errors >> error & 1) != 0,
                is_note = error >= PROTOCOL_NOTE_SERVICE;
     struct text text = text_local(EVENT_TEXT_BYTES);
@@ -93,8 +92,7 @@ void host_report_protocol_error(struct host *self, uint8_t node, enum protocol_e
     text_vaddf(&text, format, arguments);
     va_end(arguments);
 
-    /* In virtual time there are no notes: a note is a command, which a second cluster would repeat.
-     */
+    /* No notes in virtual time: a note is a command, which a comparison cluster would repeat. */
     if (!is_note)
         host_error(self, node, text.data);
     else if (self->on_lockstep_line == NULL)
@@ -116,7 +114,7 @@ void host_report_response(struct host *self, uint8_t node, enum response_status 
                                    " wrote a line of more than %d KB: it is ignored",
                                    PROGRAM_LINE_BYTES / 1024);
     } else if ((self->protocol_errors >> PROTOCOL_ERROR_NO_RESPONSE & 1) !=
-               0) { /* explain each death, briefly */
+               0) { /* report each further failure briefly */
         host_error(self, node,
                    text_temp("%s does not answer \"%s\", either",
                              program_peer_name(&self->header, node).data, program->request_type));
@@ -131,8 +129,8 @@ void host_report_response(struct host *self, uint8_t node, enum response_status 
     } else if (status == RESPONSE_STDIN_UNREAD) {
         host_report_protocol_error(self, node, PROTOCOL_ERROR_NO_RESPONSE,
                                    " has not read its stdin for %d s", seconds);
-        /* From here on the time ran out, and what the program has left tells why: a closed stdout,
-         * half a line in our buffer, or no line at all since its `init`. */
+        /* The remaining cases are timeouts: stdout is closed, a partial line is buffered, or
+         * nothing was written since `init`. */
     } else if (program->process.out < 0 && program->process.pid != 0) {
         host_report_protocol_error(self, node, PROTOCOL_ERROR_NO_RESPONSE,
                                    " has closed its stdout, but goes on running");
@@ -154,15 +152,15 @@ void host_report_response(struct host *self, uint8_t node, enum response_status 
     }
 }
 
-/* Counts and parses a line that a program wrote, and reports what is wrong with it.  Returns
- * false if the line is malformed. */
+/* Counts and parses a line written by a program, and reports any error.  Returns false if the line
+ * is malformed. */
 static bool parse(struct host *self, uint8_t node, const char *line, size_t length,
                   struct parsed_line *out) {
     struct text error = text_local(EVENT_TEXT_BYTES);
     const uint32_t number = ++self->node[node].lines;
     const bool is_valid = program_parse(&self->header, line, length, out, &error);
-    /* Without a body, the line is no message at all.  A good line with a complaint has an
-     * unknown receiver; one without is for a service of Maelstrom. */
+    /* A line without a body is not a message.  A valid line with an error text has an unknown
+     * receiver; a PARSED_UNKNOWN without one addresses a Maelstrom service. */
     if (!is_valid && out->body == NULL)
         host_report_protocol_error(self, node, PROTOCOL_ERROR_LINE, ": line %u on stdout %s",
                                    number, error.data);
@@ -178,17 +176,16 @@ static bool parse(struct host *self, uint8_t node, const char *line, size_t leng
     return is_valid;
 }
 
-/* ---- messages on their way ---------------------------------------------------------- */
+/* ---- messages in flight ---- */
 
-/* The simulator's flights are allocated one by one here, each with a copy of its body. */
+/* A message in flight, allocated individually with a copy of its body. */
 struct host_flight {
     struct sim_entry flight;
     struct body body;
     char json[];
 };
 
-/* Frees the flights that the simulator has put on its free list, and takes their bytes off their
- * links. */
+/* Frees the flights on the simulator's free list, and subtracts their bytes from their links. */
 static void free_ended_flights(struct host *self) {
     for (struct sim_entry *flight; (flight = self->sim.free_list) != NULL;) {
         const struct frame *frame = &flight->frame;
@@ -219,7 +216,7 @@ static bool transmit(struct network *network, const struct frame *frame) {
     copy->body = *body;
     copy->body.json = memcpy(copy->json, body->json, body->length);
     copy->flight.next = NULL;
-    /* sim_enqueue() takes its flight from the free list, so ours is made the only one there. */
+    /* sim_enqueue() allocates from the free list, so make this flight its only element. */
     self->sim.free_list = &copy->flight;
     struct frame queued = *frame;
     queued.body = &copy->body;
@@ -249,10 +246,10 @@ static void reply_error(struct host *self, uint8_t node, int64_t msg_id, int cod
     (void)transmit(&self->sim.network, &frame);
 }
 
-/* ---- what a node reports ------------------------------------------------------------ */
+/* ---- reported state ---- */
 
-/* Emits a ROLE, LEASE, FOLLOW or VOTERS event with what the node has last reported.  `reason` is
- * the program's own explanation, or "". */
+/* Emits a ROLE, LEASE, FOLLOW or VOTERS event with the node's last reported state.  `reason` is the
+ * program's own explanation, or "". */
 static void emit_report(struct host *self, uint8_t node, enum event_kind kind, const char *reason) {
     const struct host_node *program = &self->node[node];
     struct event event;
@@ -264,8 +261,8 @@ static void emit_report(struct host *self, uint8_t node, enum event_kind kind, c
         memcpy(event.role_name, program->reported.role, sizeof event.role_name);
         /* Any word but "leader" and "candidate" counts as a follower. */
         event.role = role_by_name(program->reported.role);
-        /* `is_leader_unreported`: the program has never said whom it follows.  Readers of the trace
-         * can thus tell that from a node that knows no leader (state_non_reporting()). */
+        /* Lets trace readers distinguish a program that never reports its leader from a node that
+         * knows no leader; see state_non_reporting(). */
         event.reports_no_leader = program->is_leader_unreported;
     }
 
@@ -276,7 +273,7 @@ static void emit_report(struct host *self, uint8_t node, enum event_kind kind, c
     if (kind == EVENT_FOLLOW)
         event.leader = program->reported.leader;
     if (kind == EVENT_VOTERS) {
-        event.term = 0; /* it has none in a trace */
+        event.term = 0; /* VOTERS events have no term */
         event.voters = program->reported.view.voters;
         event.next_voters = program->reported.view.next;
     }
@@ -284,17 +281,17 @@ static void emit_report(struct host *self, uint8_t node, enum event_kind kind, c
     network_emit(&self->sim.network, &event);
 }
 
-/* Takes the lease of a leader's `state` into program->lease_local_us.  `was_leader`: the node was
- * the leader before, too.  Returns whether there is something to tell of a lease: not if it had
- * none and has none. */
+/* Updates program->lease_local_us from a leader's `state`.  Returns true if there is a lease change
+ * to report. */
 static bool update_lease(struct host_node *program, const struct parsed_line *state,
                          bool was_leader) {
-    /* A lease counts from when the program was asked, for that is the time that it knows. */
+    /* A lease counts from the request, since that is the last time the program knows. */
     const int64_t now_us = program->request_local_us;
     if (!was_leader)
-        program->lease_local_us = TIME_NEVER; /* it leads for as long as it says so */
+        program->lease_local_us = TIME_NEVER; /* no expiry: it leads while it reports so */
 
-    /* Null ends only a lease with an end, for a program that has no leases may write it, too. */
+    /* Null revokes only a lease that has an expiry, since programs without leases may write null
+     * too. */
     const bool is_revoked = state->is_lease_null && program->lease_local_us != TIME_NEVER;
     if ((state->fields & STATE_HAS_LEASE) == 0 && !is_revoked)
         return false;
@@ -312,8 +309,8 @@ void host_handle_state(struct host *self, uint8_t node, const struct parsed_line
     struct text reason = text_local(sizeof program->reason);
     unsigned changes = reported_update(&program->reported, node, state);
     program->names_leader |= (state->fields & STATE_HAS_LEADER) != 0;
-    /* `is_leader_unreported` is what the last ROLE event said, and should be the opposite of
-     * names_leader.  If the two are equal, it is out of date, and a new event has to correct it. */
+    /* is_leader_unreported should be the opposite of names_leader.  If they are equal, the last
+     * ROLE event is out of date. */
     if (program->is_leader_unreported == program->names_leader)
         changes |= CHANGED_ROLE;
 
@@ -326,7 +323,7 @@ void host_handle_state(struct host *self, uint8_t node, const struct parsed_line
         changes |= CHANGED_ROLE; /* the same role for another reason */
     }
 
-    /* The voters come first: a new leader is judged by those that it names with its role. */
+    /* Emit the voters first: a new leader is checked against the voters in the same `state`. */
     if ((changes & CHANGED_VOTERS) != 0)
         emit_report(self, node, EVENT_VOTERS, "");
     if ((changes & CHANGED_ROLE) != 0)
@@ -374,8 +371,8 @@ static uint64_t hash_body(const char *body) {
     return sum;
 }
 
-/* Infers that a node which gets a leader's message follows that leader, unless the node reports
- * by itself or knows a newer term.  The message is remembered, in case the node passes it on. */
+/* Infers that the receiver of a leader's message follows that leader, unless it reports its own
+ * state or knows a newer term.  Records the message in case the node relays it. */
 static void infer_from_delivery(struct host *self, const struct frame *frame) {
     struct host_node *program = &self->node[frame->to];
     struct relay *relay = &program->relay;
@@ -384,11 +381,11 @@ static void infer_from_delivery(struct host *self, const struct frame *frame) {
     if (program->has_reported || term_is_newer(program->reported.term, term))
         return;
 
-    /* `relay` is a circular list of the last leaders' messages that the node got; `to` has the
-     * nodes that are known to have one. */
+    /* `relay` is a circular buffer of recently received leader messages. */
     struct relayed received = { .hash = hash_body(frame->body->json), .leader = leader };
     for (int i = 0; i < RELAYED_MAX; i++) {
-        /* If all heartbeats are the same, one back to their sender is this node's own. */
+        /* If all heartbeats are identical, one sent back to their sender is this node's own, not a
+         * relay. */
         if (relay->message[i].hash == received.hash)
             received.to = set_of(frame->message.from);
     }
@@ -397,29 +394,29 @@ static void infer_from_delivery(struct host *self, const struct frame *frame) {
     relay->message[relay->next] = received;
     relay->next = (relay->next + 1) % RELAYED_MAX;
 
-    /* A message that names the node itself means that the others have chosen it.  But if the
-     * node knows a leader in this term already, it may be an old one of its own that has come
-     * back, and changes nothing. */
+    /* A message that names the receiver as leader means that the others elected it.  If the
+     * receiver already knows a leader in this term, the message may be its own, relayed back, and
+     * is ignored. */
     if (leader != frame->to || program->reported.leader == NODE_NONE ||
         term_is_newer(term, program->reported.term))
         infer_state(self, frame->to, term, leader);
 }
 
-/* Returns the leader from whom a message of the --set leader-sends type stems.  That is its sender,
- * `node`, unless the message names another node, or the sender only passes on one that it got,
- * which it does at once and once to each node. */
+/* Returns the leader that originated a message of the --set leader-sends type.  This is the sender,
+ * `node`, unless the message names another node or is a relay.  A relay is sent within RELAY_US,
+ * and at most once to each node. */
 static uint8_t find_origin(struct host *self, uint8_t node, const struct parsed_line *message) {
     struct relay *relay = &self->node[node].relay;
     if (message->leader != NODE_NONE)
         return message->leader;
     if (message->has_src && message->src != NODE_NONE && message->src != node)
         return message->src;
-    /* A leader speaks for itself, and so does a node that has got no leader's message lately. */
+    /* The message is not a relay if the sender leads or has no recent leader message. */
     if (reported_is_leader(&self->node[node].reported) ||
         self->sim.network.now_us - relay->last_us >= RELAY_US)
         return node;
 
-    /* Find the oldest equal message that it got and that this receiver does not have yet. */
+    /* Find the oldest identical received message that the receiver does not have yet. */
     const uint64_t hash = hash_body(message->body);
     for (unsigned i = 0; i < RELAYED_MAX; i++) {
         struct relayed *received = &relay->message[(relay->next + i) % RELAYED_MAX];
@@ -444,7 +441,7 @@ static void send_message(struct host *self, uint8_t node, const struct parsed_li
      * about the node's role. */
     if (maelstrom && !program->has_reported &&
         !term_is_newer(program->reported.term, parsed->term)) {
-        /* A reply (`answers`) does not show a leader, even if it has that type. */
+        /* A reply does not indicate a leader, even if it has that type. */
         if (text_equal(parsed->type, self->header.programs.leader_sends) && !parsed->is_reply)
             leader = find_origin(self, node, parsed);
         /* A newer term without a leader makes the node a follower of nobody. */
@@ -464,7 +461,7 @@ static void send_message(struct host *self, uint8_t node, const struct parsed_li
     (void)network_send(&self->sim.network, parsed->to, &message, &body);
 }
 
-/* Replaces the string that *kept owns by a copy of a JSON value. */
+/* Replaces the owned string *target with a copy of a JSON value. */
 static void store_json_copy(struct host *self, char **target, const char *value) {
     char *copy = strndup(value, json_length(value));
     self->no_memory |= copy == NULL;
@@ -475,7 +472,7 @@ static void store_json_copy(struct host *self, char **target, const char *value)
 }
 
 /* Returns the local time from which the durations in a node's line count.  In real time that is
- * now.  In virtual time it is when the program was asked, or when its last `store` was done. */
+ * now.  In virtual time it is the later of the request and the completion of the last `store`. */
 static int64_t line_local_us(const struct host *self, uint8_t node) {
     const struct host_node *program = &self->node[node];
     if (self->on_lockstep_line == NULL)
@@ -543,7 +540,7 @@ enum parsed_kind host_handle_line(struct host *self, uint8_t node, const char *l
         break;
     case PARSED_STATE:
         program->has_reported = true;
-        /* A `state` that nobody asked for must not take the count below 0. */
+        /* An unsolicited `state` must not underflow the count. */
         program->pending_responses -= program->pending_responses > 0;
         program->is_response_due = false;
         if ((parsed.fields & STATE_HAS_MEMORY) != 0) {
@@ -570,9 +567,8 @@ enum parsed_kind host_handle_line(struct host *self, uint8_t node, const char *l
 
 /* ---- lines to a program ------------------------------------------------------------- */
 
-/* Reads and reports the lines that a program wrote after its last `state`.  In virtual time it
- * has nothing to say before it is asked, and they would be taken for its next answer.  Of a
- * flood, only the first PROGRAM_LINES_MAX are skipped. */
+/* Reads and reports the lines that a program wrote after its last `state`, which in virtual time
+ * would be mistaken for its next response.  Skips at most PROGRAM_LINES_MAX. */
 static void skip_extra_lines(struct host *self, uint8_t node) {
     const char *line;
     size_t length;
@@ -581,24 +577,24 @@ static void skip_extra_lines(struct host *self, uint8_t node) {
     for (int i = 0; i < PROGRAM_LINES_MAX; i++) {
         if (process_read_line(&self->node[node].process, &line, &length) != PROCESS_LINE)
             return;
-        /* Blank and malformed lines are not extra answers; parse() reports the latter. */
+        /* Blank and malformed lines are not extra output; parse() reports the latter. */
         if (parse(self, node, line, length, &parsed) && parsed.body != NULL)
             host_report_response(self, node, RESPONSE_EXTRA_OUTPUT, 0);
     }
 }
 
-/* Writes a line to a node's program, which then owes an answer.  `from` is the sender, or
- * NODE_NONE for ringleader.  `body` is JSON of `length` bytes and of this type; NULL stands for
- * the body of `init`.  The line stays in self->line. */
+/* Sends a line to a node's program and marks a response as due.  `from` is the sender, or NODE_NONE
+ * for ringleader.  `body` is JSON of `length` bytes, or NULL for `init`.  The line stays in
+ * self->line. */
 static void write_line(struct host *self, uint8_t node, uint8_t from, const char *type,
                        const char *body, size_t length) {
     struct host_node *program = &self->node[node];
     struct text line = text_init(self->line, sizeof self->line);
-    /* What a program prints as it starts is part of its first answer, however early it comes. */
+    /* Startup output is part of the first response, however early it arrives. */
     if (self->on_lockstep_line != NULL && body != NULL)
         skip_extra_lines(self, node);
 
-    /* In real time more may come before it has answered. */
+    /* In real time, further lines may be sent before the response arrives. */
     if (self->on_lockstep_line != NULL || !program->is_response_due)
         text_copy(program->request_type, sizeof program->request_type, type);
     program->request_local_us = network_local_us(&self->sim.network, node);
@@ -626,7 +622,7 @@ static void write_line(struct host *self, uint8_t node, uint8_t from, const char
     REQUIRE(!line.truncated);
     self->line_bytes = line.length;
 
-    /* This fails for lack of memory, or because too much is queued for the program. */
+    /* This fails if out of memory, or if too much is queued for the program. */
     if (!process_write_line(&program->process, line.data, line.length)) {
         self->no_memory |= program->process.no_memory;
         if (!self->no_memory)
@@ -635,13 +631,13 @@ static void write_line(struct host *self, uint8_t node, uint8_t from, const char
                                        PROCESS_BACKLOG_BYTES >> 20);
     }
 
-    /* Let the lockstep engine note that an answer is due. */
+    /* Let the lockstep engine record that a response is due. */
     if (self->on_lockstep_line != NULL)
         self->on_lockstep_line(self, node);
 }
 
-/* Gives a message that has arrived to the node's program.  One that was passed on in the name of
- * another node appears to come from that node. */
+/* Delivers a message to the node's program.  A message relayed on behalf of another node appears to
+ * come from that node. */
 static void on_frame(struct network *network, uint8_t node, const struct frame *frame) {
     const struct body *body = frame->body;
     uint8_t from = body->is_forwarded ? body->src : frame->message.from;
@@ -653,7 +649,7 @@ static void on_frame(struct network *network, uint8_t node, const struct frame *
     write_line((struct host *)network, node, from, body->type, body->json, body->length);
 }
 
-/* Returns when on_time() is due: when the node's disk is done if it writes, or else at its wake. */
+/* Returns when on_time() is due: at the completion of a pending `store`, otherwise at the wake. */
 static int64_t next_local_us(const struct network *network, uint8_t node) {
     const struct host_node *program = &((const struct host *)network)->node[node];
     return network->node[node].is_waiting_for_disk ? program->written_local_us
@@ -674,17 +670,17 @@ static void on_time(struct network *network, uint8_t node) {
     write_line(self, node, NODE_NONE, "wake", wake, strlen(wake));
 }
 
-/* Writes a program the message of a user's command.  The program need not answer it. */
+/* Sends a program the message for a user command.  No response is required. */
 static void write_command(struct host *self, uint8_t node, const char *body) {
     const bool was_response_due = self->node[node].is_response_due;
     struct text type = text_local(EVENT_WORD_BYTES);
-    json_decode_string(json_find(body, "type"), &type); /* reader_json_message() has seen it */
+    json_decode_string(json_find(body, "type"), &type); /* validated by reader_json_message() */
     write_line(self, node, NODE_NONE, type.data, body, strlen(body));
     self->node[node].is_response_due = was_response_due;
 }
 
-/* Does what a user's command means for one node's program.  The ring does the rest, such as
- * cutting links or ending a life. */
+/* Applies a user command to one node's program.  The network handles the rest, such as cutting
+ * links or killing the node. */
 static void on_command(struct network *network, uint8_t node, const struct command *command) {
     struct host *self = (struct host *)network;
     struct host_node *program = &self->node[node];
@@ -693,7 +689,7 @@ static void on_command(struct network *network, uint8_t node, const struct comma
 
     switch (command->kind) {
     case COMMAND_KILL:
-        /* A kill within an answer is only noted here; the engine ends the life when the program
+        /* A mid-response kill is only recorded here; the engine kills the node when the program
          * next writes. */
         program->dies_mid_response |= command->mid_response && network->node[node].alive;
         break;
@@ -710,7 +706,7 @@ static void on_command(struct network *network, uint8_t node, const struct comma
         program->disk_fails = command->fails;
         program->disk_hangs = command->hangs;
         program->disk_is_full = command->is_full;
-        /* A `store` under way begins to hang, or begins anew if the disk has recovered. */
+        /* A pending `store` starts to hang, or restarts if the disk has recovered. */
         if (network->node[node].is_waiting_for_disk && hung != program->disk_hangs)
             wait_for_disk(self, node, local_us);
         break;
@@ -735,14 +731,14 @@ static void on_command(struct network *network, uint8_t node, const struct comma
     sim_schedule(&self->sim, node);
 }
 
-/* Reports, once, that no node leads and nothing can happen any more.  But programs may rightly
- * wait for a node that is dead, paused or cut off; and in real time, those that never ask for a
- * wake may have timers of their own. */
+/* Reports, once, that no node leads and no progress is possible.  Not reported while a node is
+ * down, paused or partitioned, nor in real time for programs that never request a wake and may have
+ * their own timers. */
 static void on_idle(struct network *network) {
     struct host *self = (struct host *)network;
     bool uses_wake = self->on_lockstep_line != NULL;
     if (network->err != ERR_NONE)
-        return; /* an answer may be missing */
+        return; /* a response may be missing */
 
     /* Something can still happen if a frame or timer is due, or a cut link may be healed. */
     if (self->is_deadlock_reported || sim_next_us(&self->sim) != TIME_NEVER ||
@@ -751,8 +747,8 @@ static void on_idle(struct network *network) {
 
     for (uint8_t node = 0; node < network->config.nodes; node++) {
         const struct host_node *program = &self->node[node];
-        /* Say nothing if a node is away, leads, or has a role that we cannot know; nor if its
-         * disk or, in real time, its answer is still to come. */
+        /* Not a deadlock if a node is not running, leads or has an unknown role, or if a `store` or
+         * a real-time response is pending. */
         if (!network_is_running(network, node) || !program->has_reported ||
             reported_is_leader(&program->reported))
             return;
@@ -771,7 +767,7 @@ static void on_idle(struct network *network) {
                "waits for a \"wake\"; set \"wake_in_ms\" again after each");
 }
 
-/* ---- lives -------------------------------------------------------------------------- */
+/* ---- incarnations ---- */
 
 enum err host_prepare_disk(struct host *self, uint8_t node, struct err_info *info) {
     struct host_node *program = &self->node[node];
@@ -805,8 +801,8 @@ enum err host_init_node(struct host *self, uint8_t node, struct err_info *info) 
     return ERR_NONE;
 }
 
-/* Begins a life of a node, and emits its START `event`.  The program gets its `init` now unless
- * it has got it before.  Returns false if it could not be started. */
+/* Starts an incarnation of a node and emits its START `event`, sending `init` if necessary.
+ * Returns false if the program could not be started. */
 static bool on_start(struct network *network, uint8_t node, struct event *event) {
     struct host *self = (struct host *)network;
     struct host_node *program = &self->node[node];
@@ -819,22 +815,22 @@ static bool on_start(struct network *network, uint8_t node, struct event *event)
     program->lines = 0;
     program->wake_local_us = TIME_NEVER;
     program->reason[0] = '\0';
-    /* It begins as a follower without a leader; only its term is remembered, with its disk. */
+    /* The node restarts as a follower without a leader.  Its term survives unless the disk was
+     * wiped. */
     reported_restart(&program->reported);
     if (network->node[node].is_wiped)
         program->reported.term = TERM_NONE;
     sim_schedule(&self->sim, node);
-    /* The term is unknown until the program reports one in this life. */
+    /* The term is unknown until this incarnation reports one. */
     event->term = TERM_NONE;
     network_emit(network, event);
     return true;
 }
 
-/* Ends a life of a node. */
 static void on_stop(struct network *network, uint8_t node) {
     struct host_node *program = &((struct host *)network)->node[node];
     program->dies_mid_response = false;
-    program->written_local_us = 0; /* what was being stored is lost */
+    program->written_local_us = 0; /* a pending `store` is lost */
 }
 
 void host_end_incarnation(struct host *self, uint8_t node) {
@@ -862,8 +858,8 @@ void host_handle_exit(struct host *self, uint8_t node, const char *exit_status) 
     host_kill(self, node);
 }
 
-/* Gives the last line that a node's program wrote to stderr, and the path of that log.  It needs
- * no lock: only the owner of a cluster writes the fields that it reads. */
+/* Appends the last line of a program's stderr, and the path of its log.  Needs no lock, since only
+ * the cluster's owner writes these fields. */
 static void last_stderr(struct network *network, uint8_t node, struct text *last,
                         struct text *path) {
     const struct process *process = &((struct host *)network)->node[node].process;
@@ -902,7 +898,8 @@ void host_init(struct host *self, const struct trace_header *header, const char 
         struct host_node *node = &self->node[i];
         uint64_t seed = header->seed + (uint64_t)i * SEED_STRIDE;
         rng_init(&node->rng, rng_splitmix64(&seed));
-        /* Programs see their clocks, so these start at 0, not far apart as the ring sets them. */
+        /* Programs can read their clocks, so start them at 0 instead of the network's default
+         * offsets. */
         self->sim.network.node[i].clock.local_us = 0;
         node->process.in = -1;
         node->process.out = -1;
@@ -913,14 +910,14 @@ void host_init(struct host *self, const struct trace_header *header, const char 
 
 void host_close(struct host *self, int64_t timeout_ns) {
     const int64_t until_ns = sys_real_ns() + timeout_ns;
-    for (uint8_t i = 0; i < self->header.elect.nodes; i++) { /* so that they end side by side */
+    for (uint8_t i = 0; i < self->header.elect.nodes; i++) { /* let them exit in parallel */
         sys_close(&self->node[i].process.in);
         /* A process that was stopped with SIGSTOP could not end. */
         process_set_stopped(&self->node[i].process, false);
     }
 
     for (uint8_t i = 0; i < self->header.elect.nodes; i++) {
-        /* This kills at once if the shared time is used up. */
+        /* Kills immediately once the shared timeout has expired. */
         process_shut_down(&self->node[i].process, until_ns - sys_real_ns());
         process_close(&self->node[i].process);
         free(self->node[i].stored);

@@ -22,10 +22,10 @@
 extern char **environ;
 #endif
 
-/* $1 is the folder; the lines "+ PID" and "- PID" say which groups exist.  A process that has left
- * its group still has our folder in its environment; "." says that there is no such process.  A
- * process that is in exec() has no environment, so those that killed groups have just started get a
- * moment.  The user's PATH may lack our tools. */
+/* The guard script.  $1 is the folder.  The input lines "+ PID" and "- PID" add and remove process
+ * groups.  A process that has left its group is found by the folder in its environment; the line
+ * "." skips that search.  A process inside exec() has no environment, hence the sleep.  The user's
+ * PATH may not include the standard tools. */
 static char guard[] =
     "trap '' HUP INT QUIT TERM TSTP\n"
     "PATH=/usr/bin:/bin${PATH:+:$PATH}\n"
@@ -82,9 +82,9 @@ enum err launcher_open(struct launcher *self, const char *parent, struct err_inf
     return ERR_NONE;
 }
 
-/* Kills the processes that the guard misses, because they left their group and cleared their
- * environment.  They are our children by now; we did not start children that are older than the
- * guard.  Returns false on timeout. */
+/* Kills the processes that the guard misses because they left their group and cleared their
+ * environment.  They have been reparented to this process.  Children older than the guard are left
+ * alone.  Returns false on timeout. */
 static bool kill_orphans(const struct launcher *self) {
     const int64_t until_ns = sys_real_ns() + PROCESS_EXIT_TIMEOUT_S * NS_PER_S;
     siginfo_t child;
@@ -103,12 +103,13 @@ static bool kill_orphans(const struct launcher *self) {
             if (process.parent != getpid() || process.start_ticks <= self->guard_start_ticks)
                 continue;
             (void)kill(process.pid, SIGKILL);
-            (void)waitpid(process.pid, NULL, WNOHANG); /* one may end only after all others */
+            /* A process may not exit until the others have. */
+            (void)waitpid(process.pid, NULL, WNOHANG);
             any = true;
         }
 
         closedir(proc);
-        /* Sleep while they die; their own children then become ours, for the next round. */
+        /* Wait for them to exit; their children are then reparented for the next round. */
         if (any)
             (void)sys_poll(NULL, 0, NS_PER_MS);
     }
@@ -126,7 +127,8 @@ bool launcher_close(struct launcher *self) {
         (void)sys_read_file(text_temp("/proc/self/task/%d/children", getpid()), children,
                             sizeof children);
 
-    /* The file has each child's pid and a blank.  The line "." spares the guard its search. */
+    /* The file lists each child's pid followed by a blank.  The line "." makes the guard skip its
+     * search. */
     if (text_equal(children, text_temp("%d ", self->guard)))
         (void)!write(self->guard_in, ".\n", 2);
 

@@ -1,8 +1,7 @@
-/* Programs in virtual time: after each line to a program we wait for its whole answer.
+/* Runs node programs in virtual time, waiting for the complete response after each line.
  *
- * Answers are queued, and carried out at once unless they have to wait for a slow disk.
- *
- * The callbacks here add to those of program_nodes (host.c).
+ * Responses are queued, and executed immediately unless they must wait for a slow disk.  The
+ * callbacks here extend those of program_nodes (host.c).
  */
 #include "runtime/program/lockstep.h"
 
@@ -32,45 +31,45 @@
 #include "runtime/threads/buffer.h"
 #include "runtime/threads/sys.h"
 
-#define EXIT_TIMEOUT_NS NS_PER_S        /* to exit once stdin is closed */
+#define EXIT_TIMEOUT_NS NS_PER_S        /* after stdin is closed */
 #define COMMAND_TIMEOUT_NS NS_PER_S     /* a program may ignore the message of a command */
-#define INTERACTIVE_TIMEOUT_NS NS_PER_S /* a screen that freezes for longer looks broken */
+#define INTERACTIVE_TIMEOUT_NS NS_PER_S /* a longer pause makes the screen look broken */
 #define AFTER_FAILURE_TIMEOUT_NS (300 * NS_PER_MS) /* the run has failed already */
 #define EXTRA_OUTPUT_WAIT_NS (500 * NS_PER_MS)     /* for lines after a `state` */
 enum { IGNORED_MAX = 8 };
 
-/* An answer that has been read, but not yet carried out to its end. */
+/* A response that has been read but not yet fully executed. */
 struct lockstep_pending {
     struct lockstep_pending *next;
     struct response response;
-    size_t at; /* of its next line */
+    size_t at; /* offset of the next line */
     int64_t request_local_us, timeout_ns;
     enum response_status status;
-    int lines_left; /* only so many count; -1: all */
-    bool crashes;   /* after those */
+    int lines_left; /* lines still to execute; -1: all */
+    bool crashes;   /* the node crashes after those lines */
 };
 
 struct lockstep {
     struct host host;
     struct node_kind kind;
-    struct rng crash_rng;                        /* where an answer breaks off */
-    bool is_interactive;                         /* see struct launcher */
-    bool is_response_due[NODES_MAX];             /* its answer has not been read yet */
+    struct rng crash_rng; /* picks the line at which a node crashes */
+    bool is_interactive;  /* see struct launcher */
+    bool is_response_due[NODES_MAX];
     struct lockstep_pending *pending[NODES_MAX]; /* owned; oldest first */
     bool in_command;
-    int ignored_count; /* types of a command's message that got no answer */
+    int ignored_count; /* command message types that got no response */
     char ignored[IGNORED_MAX][EVENT_WORD_BYTES];
-    struct pool_run *pool; /* owned; NULL: each life gets a new process */
+    struct pool_run *pool; /* owned; NULL: a new process for each incarnation */
     bool is_reused[NODES_MAX];
-    /* A twin starts with each life of its node.  If the node gives `memory`, the twin gets that
-     * with each line, and so shows whether anything is missing there. */
+    /* A shadow starts with each incarnation of its node.  If the node reports `memory`, the shadow
+     * receives it with each line, which reveals any state missing from it. */
     bool has_shadows;
     struct process shadow[NODES_MAX];
     char shadow_line[2 * HOST_LINE_BYTES + 1];
 };
 _Static_assert(offsetof(struct lockstep, host) == 0, "it is found from its ring by a cast");
 
-/* Returns whether the machine was too busy for a node's answer, and if so ends the run. */
+/* Returns true, and ends the run, if the machine was too busy for a node to respond. */
 static bool check_starved(struct host *host, uint8_t node, enum response_status status) {
     struct network *network = &host->sim.network;
     if (status != RESPONSE_CPU_STARVED)
@@ -81,7 +80,7 @@ static bool check_starved(struct host *host, uint8_t node, enum response_status 
     return true;
 }
 
-/* Returns whether an answer shows that the program does not start, and if so ends the run. */
+/* Returns true, and ends the run, if a response shows that the program failed to start. */
 static bool check_failed_start(struct host *host, uint8_t node, const struct response *response,
                                enum response_status status) {
     struct network *network = &host->sim.network;
@@ -93,10 +92,10 @@ static bool check_failed_start(struct host *host, uint8_t node, const struct res
     return network->err == ERR_START_FAILED;
 }
 
-/* ---- twins -------------------------------------------------------------------------- */
+/* ---- shadow processes ---- */
 
-/* Is called when a node has got a line.  Notes that its answer is due, records the line for the
- * pool of processes, and gives it to the node's twin, whose surplus lines are first thrown away. */
+/* Called after a line is sent to a node.  Marks the response as due, records the line for the
+ * process pool, and forwards it to the shadow after discarding the shadow's surplus output. */
 static void on_line(struct host *host, uint8_t node) {
     struct lockstep *self = (struct lockstep *)host;
     struct process *shadow = &self->shadow[node];
@@ -105,13 +104,13 @@ static void on_line(struct host *host, uint8_t node) {
     if (shadow->pid == 0)
         return;
 
-    /* The twin gets the body of the node's line (from body_at on) behind a head of its own. */
+    /* The shadow gets the same body with its own envelope. */
     struct text line = text_init(self->shadow_line, sizeof self->shadow_line);
     struct line_envelope head = host->head;
     const char *extra;
     size_t length;
 
-    /* While an answer waits for the disk, its `memory` has not been taken yet. */
+    /* While a response waits for the disk, its `memory` has not been stored yet. */
     head.memory = self->pending[node] == NULL ? host->node[node].memory : NULL;
     program_begin_line(&host->header, &head, &line);
     text_add_n(&line, host->line + host->body_at, host->line_bytes - host->body_at);
@@ -125,7 +124,7 @@ static void on_line(struct host *host, uint8_t node) {
     (void)process_write_line(shadow, line.data, line.length);
 }
 
-/* Does a process have more output, now or within EXTRA_OUTPUT_WAIT_NS? */
+/* Returns true if a process has more output now or within EXTRA_OUTPUT_WAIT_NS. */
 static bool writes_more(const struct process *process) {
     struct pollfd fd = { .fd = process->out, .events = POLLIN };
     if (buffer_bytes(&process->output) > 0)
@@ -134,17 +133,15 @@ static bool writes_more(const struct process *process) {
     return (fd.revents & POLLIN) != 0;
 }
 
-/* Reports it as a mistake if a node's answer differs from that of its twin, and then ends the
- * twin. */
+/* Reports an error and kills the shadow if its response differs from the node's. */
 static void compare_responses(struct lockstep *self, uint8_t node, const struct response *response,
                               const struct response *shadow_response) {
     struct host *host = &self->host;
-    /* This is the offset of the first line that differs, or the end of both. */
     const size_t line_at = response_first_difference(response, shadow_response);
     if (line_at == response->lines.end && line_at == shadow_response->lines.end)
         return;
 
-    /* A surplus line shifts the answers that follow. */
+    /* A surplus line shifts all later responses. */
     if (writes_more(&host->node[node].process) || writes_more(&self->shadow[node])) {
         host_report_response(host, node, RESPONSE_EXTRA_OUTPUT, 0);
         return;
@@ -161,10 +158,10 @@ static void compare_responses(struct lockstep *self, uint8_t node, const struct 
     process_kill(&self->shadow[node]);
 }
 
-/* Reads the answer of a node's twin, if it has one, and compares it with the node's own. */
+/* Reads the response of a node's shadow, if any, and compares it with the node's. */
 static void check_shadow(struct lockstep *self, uint8_t node,
                          const struct lockstep_pending *pending) {
-    /* One difference is enough, and these mistakes would explain it. */
+    /* One difference is enough, and these errors would explain it. */
     const unsigned explained = 1u << PROTOCOL_ERROR_LINE | 1u << PROTOCOL_ERROR_EXTRA_OUTPUT |
                                1u << PROTOCOL_ERROR_NONDETERMINISM;
     struct process *shadow = &self->shadow[node];
@@ -181,9 +178,9 @@ static void check_shadow(struct lockstep *self, uint8_t node,
     response_free(&response);
 }
 
-/* ---- carrying answers out ----------------------------------------------------------- */
+/* ---- executing responses ---- */
 
-/* Removes and frees a node's oldest pending answer. */
+/* Removes and frees a node's oldest pending response. */
 static void drop_first(struct lockstep *self, uint8_t node) {
     struct lockstep_pending *first = self->pending[node];
     self->pending[node] = first->next;
@@ -191,8 +188,7 @@ static void drop_first(struct lockstep *self, uint8_t node) {
     free(first);
 }
 
-/* Carries out the next line of a node's oldest pending answer.  Returns false if that has no
- * more lines that count. */
+/* Executes the next line of a node's oldest pending response.  Returns false if none is left. */
 static bool handle_next_line(struct lockstep *self, uint8_t node) {
     struct lockstep_pending *first = self->pending[node];
     struct host_node *program = &self->host.node[node];
@@ -204,15 +200,15 @@ static bool handle_next_line(struct lockstep *self, uint8_t node) {
     if (first->lines_left > 0)
         first->lines_left--;
 
-    /* The line's times count from when this answer was asked for, not from a later question. */
+    /* Durations count from this response's request, not from a later one. */
     program->request_local_us = first->request_local_us;
     (void)host_handle_line(&self->host, node, line, length);
     program->request_local_us = last_request_us;
     return true;
 }
 
-/* Carries out a node's pending answers, until it has to wait for its disk.  After an answer that
- * broke off or was not whole, the node dies. */
+/* Executes a node's pending responses until it must wait for its disk.  The node is killed after an
+ * interrupted or incomplete response. */
 static void execute_pending(struct lockstep *self, uint8_t node) {
     struct host *host = &self->host;
     while (self->pending[node] != NULL && !host->sim.network.node[node].is_waiting_for_disk) {
@@ -223,7 +219,8 @@ static void execute_pending(struct lockstep *self, uint8_t node) {
         drop_first(self, node);
         if (done.status == RESPONSE_LINE_DROPPED)
             host_report_response(host, node, done.status, 0);
-        /* After a planned death the process is sound, and on_stop() decides whether to keep it. */
+        /* After an injected crash the process is healthy, and on_stop() decides whether to reuse
+         * it. */
         if (done.crashes) {
             host_end_incarnation(host, node);
         } else if (done.status == RESPONSE_EXITED) {
@@ -232,7 +229,7 @@ static void execute_pending(struct lockstep *self, uint8_t node) {
             self->has_shadows = false; /* a run that has failed need not be compared */
             for (uint8_t i = 0; i < NODES_MAX; i++)
                 process_kill(&self->shadow[i]);
-            /* The time is for the error's text.  A program that had begun to answer got only
+            /* The timeout is for the message.  A program that had started to respond got only
              * RESPONSE_TIMEOUT_NS. */
             host_report_response(host, node, done.status,
                                  done.response.count > 0 ? RESPONSE_TIMEOUT_NS : done.timeout_ns);
@@ -241,18 +238,18 @@ static void execute_pending(struct lockstep *self, uint8_t node) {
     }
 }
 
-/* ---- reading answers ---------------------------------------------------------------- */
+/* ---- reading responses ---- */
 
-/* For a node that is to die in the middle of an answer: returns after how many lines of this one
- * it dies, or -1 if it lives on for now.  A death matters most between a `store` and the
- * messages around it, so such an answer to a message is never passed over.  Answers to a wake
- * often are, or the node would never get far. */
+/* Picks the number of lines after which a node crashes mid-response, or -1 to wait for a later
+ * response.  Crashes matter most between a `store` and the surrounding messages, so a response to a
+ * message that contains a `store` is never skipped.  Responses to wakes often are, so that the node
+ * makes progress. */
 static int pick_crash_point(struct lockstep *self, uint8_t node, const struct response *response) {
     enum { OTHERS_ONE_IN = 8, ANYWHERE_ONE_IN = 4 };
     const char *line;
     size_t length, at = 0;
     int first = 1;
-    /* It dies after at least one line and before the last, so there must be two. */
+    /* The crash comes after the first line and before the last. */
     if (response->count < 2)
         return -1;
 
@@ -261,8 +258,7 @@ static int pick_crash_point(struct lockstep *self, uint8_t node, const struct re
     if (!has_store && rng_below(&self->crash_rng, OTHERS_ONE_IN) > 0)
         return -1;
 
-    /* Mostly the stores at the beginning are done, and the death comes among the lines after
-     * them. */
+    /* Usually let the leading stores complete, and crash among the later lines. */
     const bool anywhere = rng_below(&self->crash_rng, ANYWHERE_ONE_IN) == 0;
     while (!anywhere && first < response->count - 1 &&
            response_next_line(response, &at, &line, &length) &&
@@ -271,9 +267,9 @@ static int pick_crash_point(struct lockstep *self, uint8_t node, const struct re
     return first + (int)rng_below(&self->crash_rng, (uint32_t)(response->count - first));
 }
 
-/* Waits for a node's answer to its last line, compares it with the twin's, and appends it to the
- * pending ones.  If the program ignores the message of a command, that type is noted instead, so
- * that we do not wait for it again. */
+/* Waits for a node's response to its last line, compares it with the shadow's, and queues it.  If
+ * the program ignores a command's message, records its type instead, to avoid waiting for it
+ * again. */
 static void queue_response(struct lockstep *self, uint8_t node) {
     struct host *host = &self->host;
     struct host_node *program = &host->node[node];
@@ -311,7 +307,7 @@ static void queue_response(struct lockstep *self, uint8_t node) {
     if (program->dies_mid_response)
         queued.lines_left = pick_crash_point(self, node, &queued.response);
     if (status == RESPONSE_TOO_LONG)
-        queued.lines_left = 0; /* thousands of messages explain nothing */
+        queued.lines_left = 0; /* thousands of messages would only be noise */
     /* Only pick_crash_point() gives a positive number. */
     queued.crashes = queued.lines_left > 0;
 
@@ -329,8 +325,8 @@ static void queue_response(struct lockstep *self, uint8_t node) {
     }
 }
 
-/* Reads a node's answer if one is due, and carries out what is pending.  It is called after a
- * line to the node, and when its disk is done. */
+/* Reads a node's response if one is due, and executes the pending ones.  Called after a line is
+ * sent to the node, and when a disk write completes. */
 static void on_response(struct network *network, uint8_t node) {
     struct lockstep *self = (struct lockstep *)network;
     if (self->is_response_due[node] && network->err != ERR_BUSY && network->err != ERR_START_FAILED)
@@ -342,12 +338,12 @@ static void on_response(struct network *network, uint8_t node) {
             err_describe(&network->info, ERR_NO_MEMORY, "out of memory for the nodes' output");
 }
 
-/* Passes a user's command on to a node.  If the program gets a message for it, this waits for
- * the answer, unless programs have ignored that type before. */
+/* Forwards a user command to a node.  If that sends the program a message, waits for the response,
+ * unless the type has been ignored before. */
 static void on_command(struct network *network, uint8_t node, const struct command *command) {
     struct lockstep *self = (struct lockstep *)network;
     self->in_command = true;
-    /* If this writes the program a line, on_line() sets self->asked[node]. */
+    /* If this sends a line, on_line() sets self->is_response_due[node]. */
     program_nodes.command(network, node, command);
 
     for (int i = 0; i < self->ignored_count && i < IGNORED_MAX; i++) {
@@ -360,10 +356,10 @@ static void on_command(struct network *network, uint8_t node, const struct comma
     self->in_command = false;
 }
 
-/* ---- lives -------------------------------------------------------------------------- */
+/* ---- incarnations ---- */
 
-/* Starts or reuses the processes for a node and its twin, and gives them `init`.  Returns false
- * after an error, which is in ring->err. */
+/* Starts or reuses the processes of a node and its shadow, and sends `init`.  Returns false on
+ * error, which is stored in network->err. */
 static bool begin_incarnation(struct lockstep *self, uint8_t node) {
     struct host *host = &self->host;
     struct network *network = &host->sim.network;
@@ -373,7 +369,7 @@ static bool begin_incarnation(struct lockstep *self, uint8_t node) {
     if (network->err == ERR_NONE)
         network->err = host_prepare_disk(host, node, &network->info);
 
-    /* A twin would not have the node's files. */
+    /* A shadow would not have the node's files. */
     if (self->has_shadows && !process_has_files(&host->node[node].process) &&
         network->err == ERR_NONE)
         network->err =
@@ -385,15 +381,15 @@ static bool begin_incarnation(struct lockstep *self, uint8_t node) {
     return network->err == ERR_NONE;
 }
 
-/* Begins a life of a node, and first gives it `init` if it has not got that yet.  Returns false
- * if its program could not be started. */
+/* Starts an incarnation of a node, sending `init` if necessary.  Returns false if its program could
+ * not be started. */
 static bool on_start(struct network *network, uint8_t node, struct event *event) {
     struct lockstep *self = (struct lockstep *)network;
     return (self->host.node[node].is_init_sent || begin_incarnation(self, node)) &&
            program_nodes.start(network, node, event);
 }
 
-/* Ends a life of a node, and drops its pending answers. */
+/* Ends an incarnation of a node and drops its pending responses. */
 static void on_stop(struct network *network, uint8_t node) {
     struct lockstep *self = (struct lockstep *)network;
     program_nodes.stop(network, node);
@@ -403,7 +399,7 @@ static void on_stop(struct network *network, uint8_t node) {
         drop_first(self, node);
 }
 
-/* Returns the reusable processes to the pool, ends all others, and frees the pending answers. */
+/* Returns the reusable processes to the pool, ends all others, and frees the pending responses. */
 static void close_all(struct network *network) {
     struct lockstep *self = (struct lockstep *)network;
     pool_leave(self->pool);
@@ -440,7 +436,7 @@ enum err lockstep_open(const struct trace_header *header, const char *command,
     self->has_shadows = kind == LOCKSTEP_CHECK_DETERMINISM;
     self->is_interactive = launcher->is_interactive;
 
-    /* All start side by side, before any answer is read. */
+    /* Start all programs before reading any response, so that they start in parallel. */
     for (uint8_t node = 0; node < header->elect.nodes && begin_incarnation(self, node); node++)
         continue;
     if (network->err == ERR_NONE) {

@@ -1,7 +1,7 @@
-/* Writes and parses the lines to and from a node's program (assets/manual/nodes.md).
+/* Formats and parses the lines to and from a node's program (assets/manual/nodes.md).
  *
- * A parameter `error` collects the words that tell the user what is wrong with a line.  Programs
- * "for Maelstrom" (--set leader-sends) know nothing of our additions.
+ * `error` parameters collect the message that describes an invalid line.  Maelstrom programs (--set
+ * leader-sends) get none of the protocol extensions.
  */
 #include "runtime/program/node_protocol.h"
 
@@ -26,8 +26,8 @@ enum { EXCERPT_BYTES = 40, TIME_MAX_MS = 1000000000 /* eleven days */ };
 
 /* ---- lines to a program ------------------------------------------------------------- */
 
-/* Returns what programs call ringleader.  Those for Maelstrom know it as the client c0, unless
- * the nodes have such names themselves. */
+/* Returns ringleader's name in the protocol.  For Maelstrom programs it is the client c0, unless a
+ * node has that name. */
 static const char *host_name(const struct trace_header *header) {
     const bool as_client =
         program_is_for_maelstrom(header) && !text_equal(header->programs.names, "c0");
@@ -72,9 +72,9 @@ void program_add_init(const struct trace_header *header, uint8_t node, const cha
         return;
     }
 
-    /* "ringleader":1 tells a program that it runs here, and may use our additions. */
+    /* "ringleader":1 announces that the protocol extensions are available. */
     text_add(out, "],\"ringleader\":1,\"stored\":");
-    text_add(out, stored != NULL ? stored : "null"); /* as it is: %s would escape it */
+    text_add(out, stored != NULL ? stored : "null"); /* verbatim; %s would escape it */
     text_addf(out, ",\"life\":%u}", incarnation);
 }
 
@@ -93,8 +93,8 @@ static uint8_t read_node(const struct trace_header *header, const char *value) {
     return NODE_NONE;
 }
 
-/* Copies a JSON string to `out`, and cuts it if it is long.  Returns false if the value is not a
- * string, or is empty. */
+/* Copies a JSON string to `out`, truncating it if needed.  Returns false unless the value is a
+ * non-empty string. */
 static bool read_word(const char *value, char out[EVENT_WORD_BYTES]) {
     if (json_type_of(value) != JSON_STRING)
         return false;
@@ -103,7 +103,7 @@ static bool read_word(const char *value, char out[EVENT_WORD_BYTES]) {
     return text.length > 0;
 }
 
-/* Is the value null or "", which is what a language without null writes for "nobody"? */
+/* Languages without null write "" for "no node". */
 static bool is_null_or_empty(const char *value) {
     const enum json_type type = json_type_of(value);
     return type == JSON_NULL || (type == JSON_STRING && json_string_equals(value, ""));
@@ -151,8 +151,8 @@ static bool read_nodes(const struct trace_header *header, const char *value, str
     return true;
 }
 
-/* Reads `voters`: a list of names, or for a joint consensus a list of two such lists.  null and []
- * are no view.  Returns false if the value is none of these. */
+/* Reads `voters`: a list of names, or for joint consensus a list of two such lists.  null and []
+ * mean no view.  Returns false for any other value. */
 static bool read_view(const struct trace_header *header, const char *value,
                       struct voter_view *out) {
     struct json_member old, next, extra;
@@ -167,9 +167,8 @@ static bool read_view(const struct trace_header *header, const char *value,
            read_nodes(header, next.value, &out->next);
 }
 
-/* Reads a number of milliseconds as microseconds.  Programs compute these as `end - now`, so any
- * number will do: one below 0 counts as 0, and one above TIME_MAX_MS as that.  Returns false if
- * the value is not a number. */
+/* Reads milliseconds as microseconds, clamped to [0, TIME_MAX_MS] because programs compute them as
+ * `end - now`.  Returns false if the value is not a number. */
 static bool read_duration_us(const char *value, int64_t *out) {
     const enum json_type type = json_type_of(value);
     if (type != JSON_INTEGER && type != JSON_FLOAT)
@@ -197,21 +196,19 @@ static bool read_wake_us(const char *value, int64_t *out) {
     return true;
 }
 
-/* The beginning of a program's text, made visible, for an error message. */
+/* The escaped start of a program's text, for an error message. */
 struct excerpt {
     char at[EXCERPT_BYTES + ESCAPED_CHAR_BYTES + sizeof "..."];
 };
 
-/* Returns the first EXCERPT_BYTES or so of a text, with control characters made visible, and "..."
- * if there is more. */
+/* Returns about EXCERPT_BYTES of a text, with control characters made visible, and "..." if there
+ * is more. */
 static struct excerpt excerpt(const char *from, size_t length) {
     struct excerpt out;
     struct text raw = text_local(EXCERPT_BYTES + 8); /* one character more than is shown */
     struct text text = text_init(out.at, sizeof out.at);
     text_add_n(&raw, from, length);
     const char *rest = raw.data;
-    /* Each call adds one character, as \uXXXX if it is invisible, and returns how many bytes it
-     * took. */
     while (*rest != '\0' && text.length < EXCERPT_BYTES)
         rest += text_add_escaped_char(&text, rest);
     if (*rest != '\0')
@@ -227,12 +224,13 @@ static void add_all_names(const struct trace_header *header, struct text *out) {
 
 /* ---- lines to ringleader ------------------------------------------------------------ */
 
-/* The first ones are in the order of STATE_HAS_…; the others are allowed and ignored. */
+/* The first STATE_FIELD_COUNT are in the order of STATE_HAS_*; the others are accepted and
+ * ignored. */
 static const char *const state_fields[] = { "role",     "term",   "leader",     "wake_in_ms",
                                             "lease_ms", "why",    "memory",     "voters",
                                             "type",     "msg_id", "in_reply_to" };
 enum { STATE_FIELD_COUNT = 8 };
-/* With null, these fields count as left out. */
+/* For these fields, null is the same as absent. */
 enum { NULL_MEANS_ABSENT = STATE_HAS_TERM | STATE_HAS_LEASE | STATE_HAS_REASON };
 enum { NUMERIC_FIELDS = STATE_HAS_TERM | STATE_HAS_WAKE | STATE_HAS_LEASE };
 
@@ -241,9 +239,9 @@ static bool expects_node_names(unsigned field, enum json_type type) {
            (field == STATE_HAS_TERM && type == JSON_ARRAY);
 }
 
-/* Reads the value of one field of a `state` into *out; `field` is its STATE_HAS_... bit.
- * Returns NULL if it is valid, or else what was expected.  If the field expects_node_names(), the
- * caller adds the nodes' names. */
+/* Reads one field of a `state` into *out; `field` is its STATE_HAS_* bit.  Returns NULL if the
+ * value is valid, otherwise a description of the expected value, to which the caller appends the
+ * node names if expects_node_names(). */
 static const char *read_field(const struct trace_header *header, unsigned field, const char *value,
                               struct parsed_line *out) {
     const enum json_type type = json_type_of(value);
@@ -274,7 +272,7 @@ static const char *read_field(const struct trace_header *header, unsigned field,
     }
 }
 
-/* Says that a `state` has no field of this name, and suggests the nearest one, or lists all. */
+/* Describes an unknown `state` field, and suggests the closest valid one or lists all. */
 static void describe_unknown_field(const char *name, struct text *error) {
     struct text word = text_local(EXCERPT_BYTES);
     json_decode_string(name, &word);
@@ -289,8 +287,8 @@ static void describe_unknown_field(const char *name, struct text *error) {
         text_addf(error, "%s%s", i == 0 ? "it may have " : ", ", state_fields[i]);
 }
 
-/* Reads the fields of a `state` from out->body, and notes the valid ones in out->fields.  Only
- * the first mistake is described in `error`. */
+/* Reads the fields of a `state` from out->body, and marks the valid ones in out->fields.  Only the
+ * first error is described. */
 static void parse_state(const struct trace_header *header, struct parsed_line *out,
                         struct text *error) {
     struct json_member member;
@@ -298,7 +296,7 @@ static void parse_state(const struct trace_header *header, struct parsed_line *o
     out->term = TERM_NONE;
 
     for (const char *at = out->body; json_next(&at, &member);) {
-        size_t i = 0; /* the usual spelling first, which is quick to compare */
+        size_t i = 0; /* try the exact spelling first, which is faster */
         while (i < COUNT_OF(state_fields) && !json_string_equals(member.name, state_fields[i]))
             i++;
 
@@ -320,7 +318,7 @@ static void parse_state(const struct trace_header *header, struct parsed_line *o
         }
 
         const char *expected = read_field(header, 1u << i, member.value, out);
-        /* Of a field that comes twice, the last one decides. */
+        /* The last occurrence of a repeated field wins. */
         out->fields = expected == NULL ? out->fields | 1u << i : out->fields & ~(1u << i);
         if (expected == NULL || error->length > 0)
             continue;
@@ -335,7 +333,7 @@ static void parse_state(const struct trace_header *header, struct parsed_line *o
     }
 }
 
-/* Adds an item of `survives` to its set.  Returns false if it is no known word. */
+/* Adds an item of `survives` to *out.  Returns false if the item is unknown. */
 static bool add_survived(const char *item, struct fault_tolerance *out) {
     for (int i = 0; i < SURVIVES_COUNT && json_type_of(item) == JSON_STRING; i++) {
         const char *word = survivable_info[i].name;
@@ -351,7 +349,7 @@ static bool add_survived(const char *item, struct fault_tolerance *out) {
     return false;
 }
 
-/* Reads the list `survives` of an `init_ok`, if it has one.  A mistake is described in `error`. */
+/* Reads the optional `survives` list of an `init_ok`. */
 static void parse_survives(struct parsed_line *out, struct text *error) {
     const char *list = json_find(out->body, "survives");
     if (list == NULL || json_type_of(list) == JSON_NULL)
@@ -374,8 +372,8 @@ static void parse_survives(struct parsed_line *out, struct text *error) {
     }
 }
 
-/* Parses a message to ringleader itself, whose type and body are in *out already, and sets
- * out->kind.  An unknown type is described in `error`. */
+/* Parses a message addressed to ringleader, whose type and body are already in *out, and sets
+ * out->kind. */
 static void parse_host_message(const struct trace_header *header, struct parsed_line *out,
                                struct text *error) {
     static const char *const types[] = { "init_ok", "state", "store" };
@@ -412,8 +410,8 @@ static void parse_host_message(const struct trace_header *header, struct parsed_
 
 /* ---- any line from a program -------------------------------------------------------- */
 
-/* Says why a line is not JSON, with advice for the usual causes.  at_byte is where parsing
- * failed. */
+/* Describes why a line is not JSON, with advice for the usual causes.  Parsing failed at
+ * at_byte. */
 static void describe_invalid_json(const char *line, size_t length, size_t at_byte,
                                   struct text *error) {
     const struct excerpt all = excerpt(line, length);
@@ -437,8 +435,8 @@ static void describe_invalid_json(const char *line, size_t length, size_t at_byt
     }
 }
 
-/* Says that `dest` is not a node, and suggests what may be meant.  It says nothing if a program
- * for Maelstrom asks one of Maelstrom's services. */
+/* Describes an unknown `dest`, with suggestions.  Adds nothing if a Maelstrom program addresses a
+ * Maelstrom service. */
 static void describe_unknown_receiver(const struct trace_header *header, const char *dest,
                                       struct text *error) {
     static const char *const services[] = { "lin-kv", "seq-kv", "lww-kv", "lin-tso" };
@@ -447,7 +445,7 @@ static void describe_unknown_receiver(const struct trace_header *header, const c
 
     for (size_t i = 0; i < COUNT_OF(services) && program_is_for_maelstrom(header); i++) {
         if (text_equal(name, services[i]))
-            return; /* Maelstrom has it: no mistake */
+            return; /* not an error under Maelstrom */
     }
 
     text_addf(error, "sends to `%s`, which is not a node; ", excerpt(name, strlen(name)).at);
@@ -479,11 +477,11 @@ static bool parse_body(const struct trace_header *header, struct parsed_line *ou
             (void)read_term(header, value, &out->term);
         if (json_name_matches(name, "msg_id"))
             (void)json_integer(value, 0, INT64_MAX, &out->msg_id);
-        /* `is_reply`: it is a reply to a request.  An id of 0 does not count as one. */
+        /* An id of 0 does not count as a reply. */
         if (json_name_matches(name, "in_reply_to"))
             out->is_reply = json_integer(value, 1, INT64_MAX, &id);
 
-        /* For --set leader-sends: the leader that it names, or else the node that sent it first. */
+        /* For --set leader-sends: the named leader, or else the original sender. */
         const uint8_t node =
             program_is_for_maelstrom(header) ? read_node(header, value) : NODE_NONE;
         if (node == NODE_NONE)
@@ -502,8 +500,7 @@ static bool parse_body(const struct trace_header *header, struct parsed_line *ou
 
 bool program_parse(const struct trace_header *header, const char *line, size_t length,
                    struct parsed_line *out, struct text *error) {
-    /* A text cuts what does not fit.  Space for one character is enough to tell by its length
-     * whether something was wrong. */
+    /* One character is enough to detect an error by the text's length. */
     struct text ignored = text_local(2);
     const char *dest = NULL, *body = NULL;
     struct json_member member;
@@ -566,7 +563,7 @@ bool program_parse(const struct trace_header *header, const char *line, size_t l
     return true;
 }
 
-/* ---- what a `state` means ----------------------------------------------------------- */
+/* ---- reported state ---- */
 
 struct reported_state reported_none(void) {
     struct reported_state self;
@@ -590,9 +587,9 @@ void reported_restart(struct reported_state *self) {
     text_copy(self->role, sizeof self->role, role_names[ROLE_FOLLOWER]);
 }
 
-/* Takes in what a `state`, whose role is in *self already, says about who votes.  Returns the
- * REPORTS_... bits for what is new.  A learner that is revived as a follower has a new role,
- * although every life begins with that one. */
+/* Applies the voter information of a `state` whose role is already in *self, and returns the
+ * CHANGED_* bits.  A learner revived as a follower counts as a role change, although every
+ * incarnation starts as a follower. */
 static unsigned update_voters(struct reported_state *self, const struct parsed_line *state) {
     const enum voter_status standing =
         voter_status_from_role((enum voter_status)self->standing, self->role);
@@ -630,8 +627,8 @@ unsigned reported_update(struct reported_state *self, uint8_t node,
 
     changes |= update_voters(self, state);
 
-    /* A leader is its own leader, whomever its `state` names.  A new term renews its claim only
-     * if the line has or implies the role, too. */
+    /* A leader is its own leader, whichever node its `state` names.  A new term renews its claim
+     * only if the line also has or implies the role. */
     if (reported_is_leader(self)) {
         if (!was_leader)
             self->leader = node;

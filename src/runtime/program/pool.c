@@ -1,11 +1,14 @@
-/* Three precautions keep what `init` does not clear, a "leftover", from changing a verdict.
+/* A pool of reusable processes.  Three measures keep leaked state, which `init` fails to clear,
+ * from changing a verdict:
  *
- * 1. The next life of a process is in another run.  So a leftover cannot stand in for a `store`.
- * 2. A probe plays a used process a life that a new one has had.  It is cheap, and shows leftovers
+ * 1. A process is never reused within the same run, so leaked state cannot substitute for a
+ *    `store`.
+ * 2. A probe replays the transcript of a new process to a used one.  It is cheap, and finds leaks
  *    that often matter.
- * 3. An audit plays a new process a life that a used one has had.  It costs a start, so it is for
- *    novel lives: those in which one kind of step came without another that had always preceded
- *    it.  Such a step may read a variable that nothing in this life has set.
+ * 3. An audit replays the transcript of a used process to a new one.  It costs a process start, so
+ *    it is done only for novel transcripts: those in which a kind of step occurs without another
+ *    kind that has always preceded it.  Such a step may read a variable that this incarnation never
+ *    set.
  */
 #include "runtime/program/pool.h"
 
@@ -28,24 +31,24 @@
 #include "runtime/threads/buffer.h"
 #include "runtime/threads/cpu_meter.h"
 
-#define IDLE_BYTES_MAX (INT64_C(2) << 30) /* resident; much of that is shared */
+#define IDLE_BYTES_MAX (INT64_C(2) << 30) /* resident memory, much of which is shared */
 
 enum {
-    IDLE_MAX = 40,  /* few runs have more lives */
-    USES_MAX = 256, /* of a process, which may leak descriptors or slow down */
-    GROWTH_MAX = 3, /* of its memory since its first life, as a factor */
+    IDLE_MAX = 40,  /* few runs have more incarnations */
+    USES_MAX = 256, /* per process, which may leak descriptors or slow down */
+    GROWTH_MAX = 3, /* factor of memory growth since the first use */
     USES_PER_MEASUREMENT = 8,
     REFERENCES_MAX = 96,
-    FIRST_PROBES = 128, /* until so many have passed, each reuse has one */
+    FIRST_PROBES = 128, /* until this many probes, every reuse is probed */
     REUSES_PER_PROBE = 16,
-    KINDS_MAX = 64, /* the bits of a set */
+    KINDS_MAX = 64, /* the size of a bit set */
 };
 
-/* What a process has been through. */
+/* Usage statistics of a process. */
 struct usage {
-    uint64_t run; /* the number of its last one */
+    uint64_t run; /* number of the last run that used it */
     int uses;
-    int64_t first_bytes, bytes; /* resident after its first life, and lately */
+    int64_t first_bytes, bytes; /* resident memory after the first use, and most recently */
 };
 
 struct used_process {
@@ -53,37 +56,37 @@ struct used_process {
     struct usage usage;
 };
 
-/* A step is a line with its answer. */
+/* A step is an input line with its response. */
 struct step_kind {
-    char type[EVENT_WORD_BYTES]; /* of the line */
-    enum role role;              /* of the node that got it */
-    bool has_effects;            /* the answer is more than a `state` */
+    char type[EVENT_WORD_BYTES]; /* the input line's type */
+    enum role role;              /* the receiver's role */
+    bool has_effects;            /* the response is more than a `state` */
 };
 
 struct step_kinds {
     int count;
-    struct step_kind kind[KINDS_MAX]; /* in the order of their first steps */
+    struct step_kind kind[KINDS_MAX]; /* in order of first occurrence */
 };
 
 struct process_pool {
     atomic_bool has_stopped, is_tainted;
-    pthread_mutex_t lock; /* of all that follows */
+    pthread_mutex_t lock; /* protects all following members */
     enum reuse_blocker blocker;
     uint64_t runs, reuses, probes;
     struct rng rng;
 
     int idle_count;
-    struct used_process idle[IDLE_MAX]; /* the oldest first */
+    struct used_process idle[IDLE_MAX]; /* oldest first */
 
-    /* What new processes have done.  A reference never changes, so it is read without the lock. */
+    /* Transcripts of new processes.  They are immutable, so they can be read without the lock. */
     int reference_count;
     struct transcript reference[REFERENCES_MAX];
     struct step_kinds kinds;
-    uint64_t seen_without[KINDS_MAX]; /* for each kind, those that have not always preceded it */
+    uint64_t seen_without[KINDS_MAX]; /* per kind, the kinds that have not always preceded it */
 };
 
 struct pool_node {
-    bool is_recorded; /* it lives, began without files, and all its answers were whole */
+    bool is_recorded; /* is running, started without files, and all responses were complete */
     struct usage usage;
     struct transcript transcript;
     struct step_kinds kinds;
@@ -110,7 +113,8 @@ static void stop_reuse(struct process_pool *self, enum reuse_blocker blocker) {
     pthread_mutex_unlock(&self->lock);
 }
 
-/* Takes the oldest process whose last life was not in this run.  Returns false if there is none. */
+/* Removes the oldest idle process that was not last used in this run.  Returns false if there is
+ * none. */
 static bool pop_idle(struct process_pool *self, uint64_t run, struct used_process *out) {
     pthread_mutex_lock(&self->lock);
     int i = 0;
@@ -160,7 +164,7 @@ static void empty_log(struct process *process) {
         process->log_offset = 0;
 }
 
-/* Keeps a process whose life is over, or else closes it. */
+/* Adds a process to the idle list, or closes it if it cannot be reused. */
 static void put_idle(struct process_pool *self, struct used_process *used) {
     count_use(used);
     empty_log(&used->process);
@@ -175,9 +179,9 @@ static void put_idle(struct process_pool *self, struct used_process *used) {
         process_close(&used->process);
 }
 
-/* ---- what new processes have done ---- */
+/* ---- reference transcripts ---- */
 
-/* Returns the index of a kind, which is added if it is new; or KINDS_MAX if there is no room. */
+/* Returns the index of a kind, adding it if it is new, or KINDS_MAX if the table is full. */
 static int intern_kind(struct step_kinds *self, const struct step_kind *kind) {
     int i = 0;
     while (i < self->count &&
@@ -190,7 +194,7 @@ static int intern_kind(struct step_kinds *self, const struct step_kind *kind) {
     return i;
 }
 
-/* Notes the order of the steps in a life, and returns whether it is novel. */
+/* Records the order of the steps in a transcript, and returns whether it is novel. */
 static bool record_order(struct process_pool *self, const struct step_kinds *kinds) {
     uint64_t missing = UINT64_MAX;
     bool is_novel = false;
@@ -210,7 +214,7 @@ static bool record_order(struct process_pool *self, const struct step_kinds *kin
     return is_novel;
 }
 
-/* Takes the record over if there is room for it. */
+/* Takes ownership of the transcript, unless the table is full. */
 static void add_reference(struct process_pool *self, struct transcript *transcript) {
     pthread_mutex_lock(&self->lock);
     if (self->reference_count < REFERENCES_MAX) {
@@ -223,7 +227,7 @@ static void add_reference(struct process_pool *self, struct transcript *transcri
 
 /* ---- probes and audits ---- */
 
-/* Returns whether a process repeats a life.  If not, it is closed. */
+/* Returns whether a process reproduces a transcript.  If not, the process is closed. */
 static bool reproduces(struct process_pool *self, struct process *process,
                        const struct transcript *transcript, int64_t timeout_ns) {
     const enum replay_result result = transcript_replay(transcript, process, timeout_ns);
@@ -263,7 +267,7 @@ static void audit(const struct pool_run *run, struct transcript *transcript) {
     put_idle(run->pool, &fresh);
 }
 
-/* ---- for its owner ---- */
+/* ---- for the owner ---- */
 
 struct process_pool *pool_open(void) {
     struct process_pool *self = calloc(1, sizeof *self);
@@ -315,7 +319,7 @@ void pool_probe_idle(struct process_pool *self) {
         put_idle(self, &used);
 }
 
-/* ---- for a run ---- */
+/* ---- for runs ---- */
 
 struct pool_run *pool_join(struct process_pool *pool, struct host *host) {
     if (pool == NULL || pool->has_stopped)
@@ -333,7 +337,7 @@ struct pool_run *pool_join(struct process_pool *pool, struct host *host) {
     return self;
 }
 
-/* Returns false if another thread has met an obstacle meanwhile. */
+/* Returns false if another thread has stopped reuse in the meantime. */
 static bool count_reuse(struct process_pool *self) {
     pthread_mutex_lock(&self->lock);
     const bool is_allowed = !self->has_stopped;
@@ -389,7 +393,7 @@ void pool_record_response(struct pool_run *self, uint8_t node, const struct resp
     transcript_add_response(&entry->transcript, response);
 }
 
-/* Has a node's program kept to the protocol, and has all that it wrote been read? */
+/* Returns true if a node's program followed the protocol and all its output has been read. */
 static bool has_ended_cleanly(const struct pool_run *self, uint8_t node) {
     const struct host_node *program = &self->host->node[node];
     return self->node[node].is_recorded && self->host->sim.network.err == ERR_NONE &&

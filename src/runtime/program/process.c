@@ -1,6 +1,6 @@
-/* A running program and its lines.  Each runs in a shell, in a process group of its own, with pipes
- * for stdin and stdout that never block us.  In the launcher's folder it has a folder of its own
- * ($NODE_DIR), and a "log", the file that takes its stderr. */
+/* Child processes with line I/O.  Each runs in a shell, in its own process group, with non-blocking
+ * pipes for stdin and stdout.  Its $NODE_DIR and its log (the stderr file) are in the launcher's
+ * folder. */
 #include "runtime/program/process.h"
 
 #include <ctype.h>
@@ -34,8 +34,8 @@ extern char **environ;
 
 enum {
     READ_BYTES = 16 * 1024,
-    TAIL_BYTES = 4096,       /* of stderr, to find the last line in */
-    TRACE_BYTES = 256 << 10, /* likewise for the last words, which a long trace may follow */
+    TAIL_BYTES = 4096,       /* of stderr, searched for the last line */
+    TRACE_BYTES = 256 << 10, /* searched for an error line, which a long stack trace may follow */
     LOG_BYTES_MAX = 64 << 20,
 };
 
@@ -49,11 +49,11 @@ int process_spawn_shell(pid_t *pid, char *const arguments[], char **environment,
     posix_spawnattr_t attributes;
     sigset_t blocked, restored;
 
-    /* Ctrl-Z reaches the child until it has its own group.  If that stopped it before the exec, we
-     * would wait in posix_spawn() for ever. */
+    /* Ctrl-Z reaches the child until it has its own group.  If the child were stopped before the
+     * exec, posix_spawn() would block forever. */
     sigemptyset(&blocked);
     sigaddset(&blocked, SIGTSTP);
-    sigemptyset(&restored); /* we ignore these */
+    sigemptyset(&restored); /* ignored in the parent */
     sigaddset(&restored, SIGPIPE);
     sigaddset(&restored, SIGXFSZ);
     (void)posix_spawnattr_init(&attributes);
@@ -62,7 +62,7 @@ int process_spawn_shell(pid_t *pid, char *const arguments[], char **environment,
     posix_spawnattr_setsigmask(&attributes, &blocked);
     posix_spawnattr_setsigdefault(&attributes, &restored);
 
-    /* Programs expect to block. */
+    /* Programs expect blocking I/O. */
     (void)fcntl(in, F_SETFL, 0);
     if (out >= 0)
         (void)fcntl(out, F_SETFL, 0);
@@ -78,7 +78,7 @@ int process_spawn_shell(pid_t *pid, char *const arguments[], char **environment,
         error = posix_spawn_file_actions_adddup2(&files, out, STDOUT_FILENO);
     if (error == 0)
         error = posix_spawn(pid, "/bin/sh", &files, &attributes, arguments, environment);
-    /* Discard such a Ctrl-Z, or it stops the shell as soon as that unblocks its signals. */
+    /* Discard a pending Ctrl-Z, which would stop the shell when it unblocks its signals. */
     if (error == 0)
         (void)kill(*pid, SIGCONT);
 
@@ -98,7 +98,7 @@ bool process_inspect(long pid, struct process_info *out) {
     if (pid <= 0 || !sys_read_file(path, line, sizeof line))
         return false;
 
-    const char *at = strrchr(line, ')'); /* the name may have one, too */
+    const char *at = strrchr(line, ')'); /* the name may contain one, too */
     if (at == NULL || at[1] != ' ')
         return false;
 
@@ -151,7 +151,7 @@ bool process_is_busy(const struct process *self, int64_t *cpu_ns) {
     return is_runnable;
 }
 
-/* ---- its files ---------------------------------------------------------------------- */
+/* ---- files ---- */
 
 struct path {
     char at[300];
@@ -190,7 +190,7 @@ bool process_trim_log(struct process *self) {
     if (truncate(path_of(self, ".log").at, 0) != 0)
         return false;
 
-    self->log_offset = 0; /* it appends */
+    self->log_offset = 0; /* the log is opened with O_APPEND */
     return true;
 }
 
@@ -206,7 +206,7 @@ bool process_has_files(const struct process *self) {
     return entries > 2; /* . and .. */
 }
 
-/* Removes a file or an empty folder, for nftw(), and goes on even if that fails. */
+/* nftw() callback: removes a file or an empty folder, ignoring errors. */
 static int remove_file(const char *path, const struct stat *status, int type, struct FTW *walk) {
     (void)status;
     (void)type;
@@ -215,10 +215,11 @@ static int remove_file(const char *path, const struct stat *status, int type, st
     return 0;
 }
 
-/* nftw() follows no links, stays on one file system, and keeps at most so many folders open. */
+/* Follow no links, stay on one file system, and limit the number of open folders. */
 enum { WALK_FLAGS = FTW_PHYS | FTW_MOUNT, WALK_FOLDERS = 16 };
 
-/* Gives us back the rights to a folder, for nftw().  That leaves out one that it could not read. */
+/* nftw() callback: restores the owner's permissions on a folder, and descends into one that nftw()
+ * could not read. */
 static int unlock_folder(const char *path, const struct stat *status, int type, struct FTW *walk) {
     (void)walk;
     if ((type != FTW_D && type != FTW_DNR) || (status->st_mode & S_IRWXU) == S_IRWXU)
@@ -239,7 +240,7 @@ void process_remove_folder(const struct process *self) {
 
 /* ---- start and end ------------------------------------------------------------------ */
 
-/* Tells the guard that the process's group now exists ('+'), or no longer does ('-'). */
+/* Notifies the guard that the process group was created ('+') or is gone ('-'). */
 static void notify_guard(const struct process *self, char change) {
     const struct short_text line = short_format("%c %ld\n", change, (long)self->pid);
     (void)!write(self->launcher->guard_in, line.data, strlen(line.data));
@@ -256,7 +257,7 @@ static int spawn_program(struct process *self, const char *command, int in, int 
     if (mkdir(folder.at, 0700) != 0 && errno != EEXIST)
         return errno;
 
-    /* Our environment, then its own variables: of two with one name the shell takes the later. */
+    /* The inherited environment, then self->variables, which override it in the shell. */
     size_t count = 0, extra = 0;
     while (environ[count] != NULL)
         count++;
@@ -273,7 +274,7 @@ static int spawn_program(struct process *self, const char *command, int in, int 
         environment[count++] = at;
     environment[count] = node_dir;
 
-    /* A session of its own takes the terminal away from it; either way it leads a new group. */
+    /* A new session detaches it from the terminal; either way it leads a new group. */
     const int error =
         process_spawn_shell(&self->pid, arguments, environment, in, out, path_of(self, ".log").at,
                             self->no_terminal ? POSIX_SPAWN_SETSID : POSIX_SPAWN_SETPGROUP);
@@ -298,8 +299,8 @@ enum err process_start(struct process *self, struct launcher *launcher, const ch
     self->is_stopped = false;
     self->log_offset = log_size(self);
 
-    /* A process may get a socket as stdin, to send us a descriptor through it.  Both
-     * calls set errno and leave -1 in both ends if they fail. */
+    /* A socket as stdin lets the process pass back a descriptor.  On failure, both calls set errno
+     * and leave -1 in both ends. */
     const bool piped = (self->in_is_socket ? sys_socket_pair(in) : sys_pipe(in)) && sys_pipe(out);
     const int error = piped ? spawn_program(self, command, in[0], out[1]) : errno;
     sys_close(&in[0]);
@@ -346,9 +347,9 @@ pid_t process_wait(pid_t pid, int *status, int64_t timeout_ns) {
     }
 }
 
-/* Kills the whole group, waits for its first process, and keeps that one's exit status. */
+/* Kills the process group, waits for its leader, and stores the leader's exit status. */
 static void kill_group(struct process *self) {
-    (void)kill(-self->pid, SIGKILL); /* before the wait, while the number is still ours */
+    (void)kill(-self->pid, SIGKILL); /* before the wait, while the pid cannot be reused */
     if (process_wait(self->pid, &self->status, PROCESS_EXIT_TIMEOUT_S * NS_PER_S) == 0)
         self->status = SIGKILL; /* as if it had died; launcher_close() reaps or reports it */
     notify_guard(self, '-');
@@ -397,7 +398,7 @@ void process_close(struct process *self) {
 bool process_write_line(struct process *self, const char *line, size_t length) {
     struct buffer *input = &self->input;
     if (self->in < 0)
-        return true; /* it closed its stdin: it will end, or does not care */
+        return true; /* it closed its stdin, so discard the line */
     if (buffer_bytes(input) > PROCESS_BACKLOG_BYTES)
         return false;
 
@@ -427,9 +428,8 @@ bool process_flush(struct process *self) {
     return true;
 }
 
-/* Takes the line of so many bytes, and its newline, from the front of the buffered output.
- * Returns PROCESS_LINE_TOO_LONG if it is too long or is the end of a line that was, and else
- * PROCESS_LINE. */
+/* Consumes a line of `bytes` bytes and its newline from the buffered output.  Returns
+ * PROCESS_LINE_TOO_LONG for an overlong line or its end, otherwise PROCESS_LINE. */
 static enum process_read_result consume_line(struct process *self, size_t bytes, const char **line,
                                              size_t *length) {
     const char *from = self->output.data + self->output.begin;
@@ -500,7 +500,7 @@ enum process_read_result process_read_line(struct process *self, const char **li
     return self->pid == 0 ? PROCESS_EXITED : PROCESS_NO_DATA;
 }
 
-/* ---- its last words ----------------------------------------------------------------- */
+/* ---- stderr ---- */
 
 /* Reads at most TAIL_BYTES of the log, and returns how many bytes it got. */
 static size_t read_log(const struct process *self, int64_t from_byte, char out[TAIL_BYTES]) {
@@ -540,7 +540,7 @@ void process_stderr_tail(const struct process *self, struct text *out) {
         if (length == 0)
             break;
 
-        /* Take whole lines, and skip the rest of one that is longer than a part. */
+        /* Process complete lines, and skip the rest of one that is longer than `part`. */
         const char *end = is_within_line ? memchr(part, '\n', length) : memrchr(part, '\n', length);
         if (end != NULL)
             length = (size_t)(end + 1 - part);
@@ -554,7 +554,7 @@ void process_stderr_tail(const struct process *self, struct text *out) {
 }
 
 void process_describe_exit(const struct process *self, struct text *out) {
-    enum { REASON_BYTES = 180 }; /* fits into an event, with the words before it */
+    enum { REASON_BYTES = 180 }; /* fits into an event, with the preceding text */
     struct text reason = text_local(REASON_BYTES);
     const int status = WEXITSTATUS(self->status);
     /* The ordinary signals have numbers below 32; a higher status is the program's own. */
@@ -566,7 +566,7 @@ void process_describe_exit(const struct process *self, struct text *out) {
     if (WIFSIGNALED(self->status) || by_shell) {
         text_addf(out, "signal %d (%s)", number, strsignal(number));
         if (text_equal(reason.data, strsignal(number)))
-            return; /* the shell says the same */
+            return; /* the shell's message would be redundant */
     } else {
         text_addf(out, "status %d", status);
     }

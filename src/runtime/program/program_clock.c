@@ -1,9 +1,10 @@
-/* Counts a program's own time.
+/* Measures a program's time, excluding CPU starvation.
  *
- * Two measures say for how long it was kept from running, and the greater one counts.  The kernel's
- * sums are exact for every thread, but miss processes that live only between two readings, as those
- * of a shell script do, and a core that a hypervisor withholds.  A look at whether the program is
- * ready to run notices those, but sees only the first thread of each process. */
+ * Starvation is measured in two ways, and the larger value is used.  The kernel's accounting is
+ * exact for every thread, but misses processes that live only between two readings (as in a shell
+ * script) and time stolen by a hypervisor.  Sampling whether the program is runnable catches those,
+ * but sees only the first thread of each process.
+ */
 #include "runtime/program/program_clock.h"
 
 #include <stdbool.h>
@@ -34,7 +35,7 @@ int64_t program_clock_read_ns(struct program_clock *self) {
     if (is_runnable)
         self->runnable_ns += elapsed_ns - ran_ns;
 
-    /* Threads that only wait for each other excuse nothing: one of them runs all the time. */
+    /* Never less than the CPU time: threads that only wait for each other are not starved. */
     const int64_t excluded_ns = time_max(self->waited_ns, self->runnable_ns);
     return time_max(self->read_ns - self->start_ns - excluded_ns, self->ran_ns);
 }

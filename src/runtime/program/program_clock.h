@@ -1,5 +1,5 @@
-/* A program's "own time": the real time that has passed, without that in which the machine kept it
- * from running.  Computing and sleeping count; waiting for a core, or for the disk, does not. */
+/* A clock that measures real time minus the time for which the machine kept a program from running.
+ * Computing and sleeping count; waiting for a CPU or the disk does not. */
 #pragma once
 
 #include <stdint.h>
@@ -10,18 +10,18 @@
 struct program_clock {
     const struct process *process; /* borrowed; NULL: not open */
     struct cpu_meter meter;
-    int64_t start_ns, read_ns; /* real time: of the opening, and of the last reading */
+    int64_t start_ns, read_ns; /* real time of the start, and of the last reading */
     int64_t used_ns;           /* the program's CPU time at the last reading */
-    /* Sums since the opening: */
-    int64_t ran_ns;      /* it was on some core */
-    int64_t waited_ns;   /* its threads waited for one, as the kernel has summed it up */
-    int64_t runnable_ns; /* it was found ready to run, and had not used the time */
+    /* Totals since the start. */
+    int64_t ran_ns;      /* running on a CPU */
+    int64_t waited_ns;   /* waiting for a CPU, according to the kernel's accounting */
+    int64_t runnable_ns; /* sampled as runnable, but not running */
 };
 
-/* Begins to count for a program that runs.  *self may be zeroed or open. */
+/* Starts the clock for a running program.  *self may be zeroed or open. */
 void program_clock_restart(struct program_clock *self, const struct process *process);
 
-/* Returns the own time so far.  Call it several times a second.  Without /proc it is real time. */
+/* Returns the elapsed time.  Call several times a second.  Without /proc, this is real time. */
 int64_t program_clock_read_ns(struct program_clock *self);
 
 /* No-op if *self is zeroed. */

@@ -1,10 +1,10 @@
-/* Programs in real time.  The cluster's housekeeper serves them all: it reads their lines, delivers
- * what is due, and notices programs that are stuck.
+/* Runs node programs in real time.  The cluster's housekeeper thread reads their lines, delivers
+ * due messages, and detects stuck programs.
  *
- * No program can hold up the others: each has a credit of lines, and the rest waits in its pipe.
- * A program that never asks for a wake keeps its own time; it is stopped during a pause.
+ * Each program has a credit of lines, so that none can starve the others; the excess waits in its
+ * pipe.  A program that never requests a wake has its own clock, and is stopped during a pause.
  *
- * A program is "ready" once it has answered `init` with `init_ok`.  Cluster time begins when all
+ * A program is ready once it has responded to `init` with `init_ok`.  Cluster time starts when all
  * are ready.
  */
 #include "runtime/program/realtime.h"
@@ -34,49 +34,47 @@
 #include "runtime/threads/pacer.h"
 #include "runtime/threads/sys.h"
 
-#define STDIN_TIMEOUT_NS (5 * NS_PER_S)    /* to read its stdin; Maelstrom's clients wait as long */
-#define EXIT_TIMEOUT_NS NS_PER_S           /* to exit once stdin is closed */
-#define TICK_NS (100 * NS_PER_MS)          /* well below PACER_GAP_NS */
-#define SILENCE_CHECK_NS (500 * NS_PER_MS) /* between two checks for silence */
+#define STDIN_TIMEOUT_NS (5 * NS_PER_S) /* the same as that of Maelstrom's clients */
+#define EXIT_TIMEOUT_NS NS_PER_S        /* after stdin is closed */
+#define TICK_NS (100 * NS_PER_MS)       /* well below PACER_GAP_NS */
+#define SILENCE_CHECK_NS (500 * NS_PER_MS)
 #define REFILL_NS (10 * NS_PER_MS)
-#define FIRST_WAKE_NS                                                                              \
-    (200 * NS_PER_MS)                /* after init_ok: by then it has asked for a wake, if ever */
-#define SPEED_NOTE_NS (2 * NS_PER_S) /* after this we note that speed does not affect it */
+#define FIRST_WAKE_NS (200 * NS_PER_MS) /* time after init_ok in which to request a first wake */
+#define SPEED_NOTE_NS (2 * NS_PER_S)    /* delay before noting that the speed has no effect */
 
 enum {
-    CREDIT = 64,           /* lines for each REFILL_NS */
-    FLOOD_REFILLS = 100,   /* with all credit used */
-    QUEUE_LAG_MAX = 16384, /* events not yet taken: then no credit is given */
+    CREDIT = 64,           /* lines per REFILL_NS */
+    FLOOD_REFILLS = 100,   /* refills with exhausted credit that count as a flood */
+    QUEUE_LAG_MAX = 16384, /* no credit is granted while more events are queued */
     LONG_CHUNKS_MAX = RESPONSE_BYTES_MAX / PROGRAM_LINE_BYTES,
 };
 
-/* One life of a node's program. */
+/* State of the current incarnation of a node's program. */
 struct realtime_node {
-    bool ready;                  /* has answered `init` … */
-    int64_t ready_ns;            /* … at this real time */
-    int64_t deadline_ns;         /* for that answer */
-    enum response_status status; /* if it is not WHOLE, the program has failed and this life ends */
+    bool ready;                  /* has responded to `init` */
+    int64_t ready_ns;            /* real time of that response */
+    int64_t deadline_ns;         /* for that response */
+    enum response_status status; /* unless RESPONSE_COMPLETE, the program has failed */
     struct silence silence;
-    uint64_t consumed;           /* bytes of its stdin, at the last check */
-    struct response early_lines; /* lines from before time began … */
-    size_t early_at;             /* … and the next of them */
-    int lines;                   /* of the answer that it owes */
-    int long_chunks;             /* of a line that is too long */
+    uint64_t consumed;           /* bytes read from stdin, as of the last check */
+    struct response early_lines; /* lines written before cluster time started */
+    size_t early_at;             /* offset of the next early line */
+    int lines;                   /* in the pending response */
+    int long_chunks;             /* of the current overlong line */
     int credit;
-    int flooded; /* refills that found no credit left, less those that did */
+    int flooded; /* refills with exhausted credit, minus the others */
 };
 
 struct realtime {
     struct cluster base;
     struct host host;
     struct node_kind kind;
-    bool started; /* all are ready or have failed, and their lives have begun */
+    bool started; /* all nodes are ready or have failed, and have started */
     bool speed_noted;
     int64_t refilled_ns, checked_ns;
     struct realtime_node node[NODES_MAX];
 };
 
-/* Returns the engine that contains this ring. */
 static struct realtime *realtime_of(struct network *network) {
     return (struct realtime *)((char *)network - offsetof(struct realtime, host.sim.network));
 }
@@ -87,15 +85,15 @@ static bool has_failed(const struct realtime_node *node) {
 
 /* ---- programs with their own clocks ------------------------------------------------- */
 
-/* Does a node keep its own time?  It does if it has not asked for a wake although it was ready
- * FIRST_WAKE_NS before now_ns. */
+/* Returns true if a node has been ready for FIRST_WAKE_NS as of now_ns without requesting a
+ * wake. */
 static bool has_own_clock(const struct realtime *self, uint8_t id, int64_t now_ns) {
     const struct realtime_node *node = &self->node[id];
     return self->base.network->node[id].alive && !self->host.node[id].uses_wake && node->ready &&
            now_ns - node->ready_ns > FIRST_WAKE_NS;
 }
 
-/* Returns those of the nodes in `among` that keep their own time. */
+/* Returns the nodes in `among` that have their own clock. */
 static struct node_set own_clocks(struct network *network, struct node_set among) {
     for (uint8_t id = 0; id < network->config.nodes; id++) {
         if (!has_own_clock(realtime_of(network), id, sys_now_ns()))
@@ -104,8 +102,8 @@ static struct node_set own_clocks(struct network *network, struct node_set among
     return among;
 }
 
-/* Stops the processes that must not run now, and lets the others go on.  Paused nodes are
- * stopped, and during a pause so are those that keep their own time. */
+/* Stops or continues each process.  Paused nodes are stopped, as are nodes with their own clock
+ * while the cluster is paused. */
 static void update_stopped(struct network *network) {
     struct realtime *self = realtime_of(network);
     const bool paused = self->base.has_started && self->base.pacer.paused;
@@ -118,20 +116,19 @@ static void update_stopped(struct network *network) {
 
 /* ---- timeouts ----------------------------------------------------------------------- */
 
-/* May a node's next line be taken now?  Its lines wait while it is paused, while its disk
- * writes, and when its credit is used up. */
+/* Returns true if a node's next line may be read.  Lines wait while the node is paused, during a
+ * disk write, and when its credit is used up. */
 static bool may_read(const struct realtime *self, uint8_t id) {
     const struct network *network = self->base.network;
     return network_is_running(network, id) && !network->node[id].is_waiting_for_disk &&
            self->node[id].credit > 0;
 }
 
-/* Marks a program as failed if it has not answered `init` by its deadline.  The wait begins anew
- * while we keep it stopped.  At the start, the user is told if it takes longer than
- * RESPONSE_TIMEOUT_NS. */
+/* Marks a program as failed if it has not responded to `init` by its deadline, which restarts while
+ * the process is stopped.  During startup, also notifies the user after RESPONSE_TIMEOUT_NS. */
 static void check_init(struct realtime *self, uint8_t id, int64_t now_ns) {
     struct realtime_node *node = &self->node[id];
-    /* Before the start no node is alive yet, but all owe their answer. */
+    /* Before the start no node is alive yet, but all must respond. */
     if (self->started && !self->base.network->node[id].alive)
         return;
     if (has_failed(node) || node->ready)
@@ -147,28 +144,27 @@ static void check_init(struct realtime *self, uint8_t id, int64_t now_ns) {
         node->status = RESPONSE_NO_INIT_OK;
 }
 
-/* Marks a program as failed if it is silent for too long.  One that asks for wakes owes a
- * `state` for each line, as in virtual time.  Others, perhaps written for Maelstrom, must at
- * least read their stdin.  Silence does not count while we hold the program up. */
+/* Marks a program as failed if it is silent for too long.  A program that requests wakes must
+ * respond to each line with a `state`.  Others, such as those written for Maelstrom, must at least
+ * read their stdin.  Time during which the host blocks the program does not count. */
 static void check_silence(struct realtime *self, uint8_t id) {
     struct realtime_node *node = &self->node[id];
     const struct host_node *program = &self->host.node[id];
     const uint64_t before = node->consumed;
     int unread = 0;
-    /* FIONREAD tells how much of what we have written still lies in the pipe. */
+    /* FIONREAD gives the number of unread bytes in the pipe. */
     if (program->process.in < 0 || ioctl(program->process.in, FIONREAD, &unread) != 0)
         unread = 0;
 
     node->consumed = program->process.written_bytes - (uint64_t)unread;
-    /* It owes a `state` if it asks for wakes, or if it has closed its stdout and so can never
-     * answer.  Any other is in debt only if input waits and it has read none since the last
-     * check. */
+    /* A `state` is required if the program requests wakes or has closed its stdout.  Any other
+     * program is overdue only if it has pending input and has read none since the last check. */
     const bool is_overdue = program->uses_wake || program->process.out < 0
                                 ? program->is_response_due
                                 : unread > 0 && node->consumed == before;
 
     struct pollfd fd = { .fd = program->process.out, .events = POLLIN };
-    (void)sys_poll(&fd, 1, 0); /* it may have written what we have not read yet */
+    (void)sys_poll(&fd, 1, 0); /* there may be unread output */
     if (!is_overdue || !node->ready || has_failed(node) || program->process.is_stopped ||
         !may_read(self, id) || (fd.revents & POLLIN) != 0) {
         node->silence.from_ns = 0;
@@ -180,8 +176,8 @@ static void check_silence(struct realtime *self, uint8_t id) {
     }
 }
 
-/* Returns whether a program that has failed or ended never started, and if so ends the run.  No
- * `state` need end its first answer, so that lasts until it gets or writes another line. */
+/* Returns true, and ends the run, if a failed or exited program never started.  Its first response
+ * need not end with a `state`, so it lasts until the program receives or writes another line. */
 static bool check_failed_start(struct realtime *self, uint8_t id) {
     const struct realtime_node *node = &self->node[id];
     const struct host_node *program = &self->host.node[id];
@@ -199,7 +195,7 @@ static bool check_failed_start(struct realtime *self, uint8_t id) {
     return base->failure != ERR_NONE;
 }
 
-/* Ends a node's life, and reports why if its program has failed or ended by itself. */
+/* Ends a node's incarnation, and reports the reason if its program failed or exited. */
 static void end_incarnation(struct realtime *self, uint8_t id) {
     const enum response_status end = self->node[id].status;
     const int64_t response_ns =
@@ -214,7 +210,7 @@ static void end_incarnation(struct realtime *self, uint8_t id) {
     if (end == RESPONSE_NO_INIT_OK || end == RESPONSE_TIMED_OUT || end == RESPONSE_STDIN_UNREAD)
         host_set_missed_timeout(host, timeout_ns * self->base.pacer.permille / NS_PER_MS);
 
-    /* Without memory we may have lost its answer. */
+    /* After an allocation failure, the response may have been lost by the host. */
     if (end != RESPONSE_COMPLETE && !host->no_memory)
         host_report_response(host, id, end, timeout_ns);
     host_set_missed_timeout(host, 0);
@@ -223,8 +219,8 @@ static void end_incarnation(struct realtime *self, uint8_t id) {
 
 /* ---- reading ------------------------------------------------------------------------ */
 
-/* Before time begins, reads a program's lines up to `init_ok` and keeps them for later.  The
- * rest can wait in its pipe. */
+/* Buffers a program's lines up to `init_ok`, before cluster time starts.  The rest waits in its
+ * pipe. */
 static void read_early(struct realtime *self, uint8_t id) {
     struct realtime_node *node = &self->node[id];
     for (int i = 0; i < CREDIT && !node->ready && !has_failed(node); i++) {
@@ -239,12 +235,12 @@ static void read_early(struct realtime *self, uint8_t id) {
             node->status = RESPONSE_EXITED;
             return;
         case PROCESS_LINE_TOO_LONG:
-            /* A chunk of an overlong line was thrown away; an endless one has to fail some time. */
+            /* A chunk of an overlong line was discarded; an endless line must eventually fail. */
             if (++node->long_chunks == LONG_CHUNKS_MAX)
                 node->status = RESPONSE_TOO_LONG;
             break;
         case PROCESS_LINE:
-            /* Mistakes are reported when read_one() handles the line. */
+            /* Errors are reported when read_one() handles the line. */
             (void)program_parse(&self->host.header, line, length, &parsed, NULL);
             node->ready = parsed.kind == PARSED_READY;
             const enum response_status end = response_add_line(&node->early_lines, line, length);
@@ -256,7 +252,7 @@ static void read_early(struct realtime *self, uint8_t id) {
     }
 }
 
-/* Has every program answered `init`, or failed? */
+/* Returns true if every program has responded to `init` or failed. */
 static bool all_ready(const struct realtime *self) {
     for (uint8_t id = 0; id < self->host.header.elect.nodes; id++) {
         if (!self->node[id].ready && !has_failed(&self->node[id]))
@@ -265,8 +261,8 @@ static bool all_ready(const struct realtime *self) {
     return true;
 }
 
-/* Handles a node's next line (first those kept from before time began), or the end of its
- * program.  Returns false if there is nothing to handle now. */
+/* Handles a node's next line (early lines first), or the exit of its program.  Returns false if
+ * there is nothing to handle. */
 static bool read_one(struct realtime *self, uint8_t id) {
     struct realtime_node *node = &self->node[id];
     struct host_node *program = &self->host.node[id];
@@ -292,7 +288,7 @@ static bool read_one(struct realtime *self, uint8_t id) {
         /* A chunk is as much work as many lines. */
         node->credit = 0;
         host_report_response(&self->host, id, RESPONSE_LINE_DROPPED, 0);
-        /* `skips` says that the overlong line has not ended yet. */
+        /* The flag is set until the overlong line ends. */
         node->long_chunks = program->process.is_skipping_line ? node->long_chunks + 1 : 0;
         if (node->long_chunks == LONG_CHUNKS_MAX)
             node->status = RESPONSE_TOO_LONG;
@@ -300,15 +296,15 @@ static bool read_one(struct realtime *self, uint8_t id) {
     case PROCESS_LINE:
         node->credit--;
         node->silence.from_ns = 0;
-        /* Its lease counts from request_local_us.  With its own clock it may speak unasked, so
-         * that is now. */
+        /* A lease counts from request_local_us.  A program with its own clock may write unprompted,
+         * so use the current time. */
         if (!program->uses_wake)
             program->request_local_us = network_local_us(self->base.network, id);
         if (host_handle_line(&self->host, id, line, length) == PARSED_READY && !node->ready) {
             node->ready = true;
             node->ready_ns = sys_now_ns();
         }
-        /* Only a program that asks for wakes must end its answers, so only its lines are
+        /* Only programs that request wakes must terminate their responses, so only their lines are
          * counted. */
         node->lines = program->is_response_due && program->uses_wake ? node->lines + 1 : 0;
         if (node->lines > PROGRAM_LINES_MAX)
@@ -321,7 +317,7 @@ static bool read_one(struct realtime *self, uint8_t id) {
     return true;
 }
 
-/* Takes a line from each node in turn, until none has both a line and credit. */
+/* Reads lines round-robin until no node has both a line and credit. */
 static void read_all(struct realtime *self) {
     for (bool any = true; any;) {
         any = false;
@@ -330,8 +326,8 @@ static void read_all(struct realtime *self) {
     }
 }
 
-/* Renews a node's credit of lines, and reports a program that keeps using all of it.  This is
- * also when its exit is noticed and its log is trimmed. */
+/* Renews a node's credit, and reports a program that repeatedly exhausts it.  Also reaps the
+ * process and trims its log. */
 static void refill(struct realtime *self, uint8_t id) {
     struct realtime_node *node = &self->node[id];
     process_reap(&self->host.node[id].process);
@@ -347,8 +343,8 @@ static void refill(struct realtime *self, uint8_t id) {
                                    " writes without a pause: its output is throttled");
 }
 
-/* Tells the task which pipes to watch.  Returns how long it may wait for them, in real
- * nanoseconds: until the next timer or message is due, but at most TICK_NS. */
+/* Registers the pipes to poll.  Returns the real time in nanoseconds until the next timer or
+ * message is due, at most TICK_NS. */
 static int64_t plan_wait(struct realtime *self, struct task *task) {
     const struct pacer *pacer = &self->base.pacer;
     const int64_t next_us = time_min(sim_next_us(&self->host.sim), pacer->limit_us);
@@ -375,9 +371,8 @@ static int64_t plan_wait(struct realtime *self, struct task *task) {
     return wait_ns;
 }
 
-/* Does one round of the housekeeper: renews credit and checks timeouts when that is due,
- * delivers messages and wakes, and reads the programs' lines.  Returns how long to wait for the
- * next round, in nanoseconds. */
+/* Runs one round of the housekeeper: renews credit, checks timeouts, delivers messages and wakes,
+ * and reads the programs' lines.  Returns the time until the next round, in nanoseconds. */
 static int64_t housekeeping_step(struct task *task) {
     struct realtime *self = (struct realtime *)task->cluster;
     struct cluster *base = &self->base;
@@ -402,17 +397,16 @@ static int64_t housekeeping_step(struct task *task) {
         check_init(self, id, now_ns);
         if (checks)
             check_silence(self, id);
-        /* With the earlier time, `own_clock_nodes` gets only those that have been so for
-         * SPEED_NOTE_NS. */
+        /* Include only nodes that have had their own clock for SPEED_NOTE_NS. */
         if (has_own_clock(self, id, now_ns - SPEED_NOTE_NS))
             own_clock_nodes = set_with(own_clock_nodes, id);
     }
 
-    /* Deliver what is due, but queue only so many events in one hold of the lock. */
+    /* Deliver due messages, with a limit on the events queued per lock acquisition. */
     while (base->has_started && base->step_events < CLUSTER_STEP_EVENTS &&
            sim_step(&self->host.sim, base->network->now_us, &base->sink))
         continue;
-    /* Before the start, the bell wakes the cluster's owner, which then calls begin(). */
+    /* Before the start, wake the cluster's owner, which then calls begin(). */
     if (self->started)
         read_all(self);
     else if (all_ready(self))
@@ -429,9 +423,9 @@ static int64_t housekeeping_step(struct task *task) {
     return plan_wait(self, task);
 }
 
-/* ---- lives -------------------------------------------------------------------------- */
+/* ---- incarnations ---- */
 
-/* Forgets a node's last life, and gives its program `init`. */
+/* Resets a node's state and sends its program `init`. */
 static enum err init_program(struct realtime *self, uint8_t id, struct err_info *info) {
     response_free(&self->node[id].early_lines);
     self->node[id] =
@@ -439,12 +433,12 @@ static enum err init_program(struct realtime *self, uint8_t id, struct err_info 
     return host_init_node(&self->host, id, info);
 }
 
-/* Begins all lives at time 0 if all programs are ready; the lines written so far then count.
- * Returns false if the caller has to wait and try again. */
+/* Starts all nodes at time 0 and handles their early lines, if all programs are ready.  Returns
+ * false if the caller must wait and retry. */
 static bool begin(struct network *network) {
     struct realtime *self = realtime_of(network);
     if (!cluster_begin_step(&self->base))
-        return true; /* cluster_next_event() reports why */
+        return true; /* cluster_next_event() reports the error */
 
     for (uint8_t id = 0; id < network->config.nodes; id++) {
         if (has_failed(&self->node[id]) && check_failed_start(self, id)) {
@@ -466,8 +460,8 @@ static bool begin(struct network *network) {
     return self->started;
 }
 
-/* Kills these nodes.  Their processes are taken out of the host, so that we can wait for them to
- * end without holding the lock. */
+/* Kills the nodes.  Their processes are moved out of the host, so that they can be waited for
+ * without holding the lock. */
 static void kill_nodes(struct realtime *self, struct node_set nodes) {
     /* A process without a launcher has never started, and process_close() ignores it. */
     struct process killed[NODES_MAX] = { { .launcher = NULL } };
@@ -484,7 +478,7 @@ static void kill_nodes(struct realtime *self, struct node_set nodes) {
         if (process->pid != 0)
             (void)kill(-process->pid, SIGKILL);
         killed[id] = *process;
-        /* The next life keeps the number of its folder, and so its files. */
+        /* The next incarnation uses the same folder, and so the same files. */
         *process = (struct process){
             .launcher = killed[id].launcher, .folder = killed[id].folder, .in = -1, .out = -1
         };
@@ -495,8 +489,8 @@ static void kill_nodes(struct realtime *self, struct node_set nodes) {
         process_close(&killed[id]);
 }
 
-/* Starts a dead node again.  Starting a process is slow, so that is done without the lock, in a
- * copy.  An error is left in ring->err. */
+/* Restarts a node that is down.  Starting a process is slow, so it is done on a copy, without the
+ * lock.  Errors are stored in network->err. */
 static void revive(struct realtime *self, uint8_t id) {
     struct network *network = self->base.network;
     if (!cluster_begin_step(&self->base))
@@ -523,8 +517,7 @@ static void revive(struct realtime *self, uint8_t id) {
     cluster_end_step(&self->base);
 }
 
-/* Carries out a command that kills or revives nodes.  A kill in the middle of an answer is left
- * to read_one(). */
+/* Executes a command that kills or revives nodes.  A mid-response kill is left to read_one(). */
 static void kill_or_revive(struct network *network, const struct command *command) {
     if (command_kills(command->kind) && !command->mid_response)
         kill_nodes(realtime_of(network), command->nodes);
@@ -550,7 +543,7 @@ enum err realtime_open(const struct trace_header *header, const char *command,
         return cluster_no_memory(info);
 
     host_init(&self->host, header, command, launcher);
-    /* The ring calls these through its `kind`; the other callbacks stay those of host.c. */
+    /* Override some callbacks; the others remain those of host.c. */
     self->kind = program_nodes;
     self->kind.begin = begin;
     self->kind.kill_or_revive = kill_or_revive;

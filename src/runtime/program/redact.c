@@ -1,4 +1,4 @@
-/* The list of secrets only grows, so a reader needs no lock, just its length. */
+/* Masks secrets.  The list only grows, so readers need only its atomic length and no lock. */
 #include "runtime/program/redact.h"
 
 #include <ctype.h>
@@ -12,9 +12,9 @@
 #include "core/base/text.h"
 
 enum {
-    TINY_BYTES = 3,   /* a secret up to this length occurs everywhere by chance */
-    WORD_BYTES = 10,  /* and one up to this may be a part of a word or of a number */
-    LABEL_BYTES = 24, /* how far before a tiny one its label may begin */
+    TINY_BYTES = 3,   /* secrets up to this length often occur by chance */
+    WORD_BYTES = 10,  /* secrets up to this length may be part of a word or number */
+    LABEL_BYTES = 24, /* maximum distance from a label to a tiny secret */
 };
 
 static char list[REDACT_LIST_BYTES];
@@ -67,7 +67,7 @@ void redact_inherit(const char *inherited) {
     list_length = all.length;
 }
 
-/* ---- finding them ---- */
+/* ---- matching ---- */
 
 struct byte_range {
     const char *begin, *end;
@@ -99,7 +99,7 @@ static bool follows_label(struct byte_range text, const char *position) {
     return false;
 }
 
-/* The bytes of a secret stand at this place.  Can they mean that secret? */
+/* Returns true if the context suggests that the match at `position` is really the secret. */
 static bool is_secret_in_context(struct byte_range text, const char *position, size_t length) {
     const int before = position > text.begin ? (unsigned char)position[-1] : ' ';
     const int after = position + length < text.end ? (unsigned char)position[length] : ' ';
@@ -111,7 +111,7 @@ static bool is_secret_in_context(struct byte_range text, const char *position, s
     return length > TINY_BYTES || after == '@' || follows_label(text, position);
 }
 
-/* Returns the length of the longest secret that begins at this place, or 0. */
+/* Returns the length of the longest secret at `position`, or 0. */
 static size_t secret_at(struct byte_range text, const char *position) {
     size_t longest = 0, length;
     for (const char *at = list, *end = list + list_length; at < end;) {
@@ -124,7 +124,7 @@ static size_t secret_at(struct byte_range text, const char *position) {
     return longest;
 }
 
-/* Puts the stars into copy[0, count), which is the beginning of the text or a copy of that. */
+/* Masks the secrets in copy[0, count), which is the start of `text` or a copy of it. */
 static void mask(struct byte_range text, char *copy, size_t count) {
     size_t masked_until = 0;
     for (size_t i = 0; i < count; i++) {

@@ -1,5 +1,5 @@
-/* Waiting for a program's answer in virtual time.  Timeouts are in the program's own time
- * (program_clock.h), so that the load of the machine changes no run. */
+/* Reads a program's responses.  Timeouts exclude the time spent waiting for a CPU
+ * (program_clock.h), so that machine load cannot change a run. */
 #include "runtime/program/response.h"
 
 #include <poll.h>
@@ -19,9 +19,8 @@
 #include "runtime/threads/sys.h"
 #include "runtime/threads/waiting.h"
 
-#define POLL_INTERVAL_NS (100 * NS_PER_MS) /* between two looks at its own time and its stderr */
-#define EXIT_POLL_INTERVAL_NS                                                                      \
-    (2 * NS_PER_MS) /* the same for its exit, once it has closed its stdout */
+#define POLL_INTERVAL_NS (100 * NS_PER_MS)    /* between checks of the timeout and of stderr */
+#define EXIT_POLL_INTERVAL_NS (2 * NS_PER_MS) /* between checks for exit, once stdout is closed */
 enum { BUSY_FACTOR = 6 };
 
 enum response_status response_add_line(struct response *self, const char *line, size_t length) {
@@ -65,7 +64,7 @@ bool silence_is_too_long(struct silence *self, const struct process *process, in
     const bool is_running = process_is_busy(process, &self->last_cpu_ns);
     if (self->first_cpu_ns == 0)
         self->first_cpu_ns = self->last_cpu_ns;
-    /* It works if it runs now, or has used CPU time since the last call, if there was one. */
+    /* Active means running now, or having used CPU time since the previous call. */
     const bool is_active = is_running || (before_ns > 0 && self->last_cpu_ns > before_ns);
     const bool has_time = waited_ns < BUSY_FACTOR * timeout_ns &&
                           self->last_cpu_ns - self->first_cpu_ns < timeout_ns / 2;
@@ -83,12 +82,12 @@ bool response_is_cancelled(const struct process *process) {
     return launcher != NULL && launcher->is_cancelled != NULL && launcher->is_cancelled();
 }
 
-/* Adds lines to the answer until its `state` comes, for at most wait_ns.  Returns how the answer
- * ended, or RESPONSE_TIMED_OUT if it has not yet.  *skipped counts the chunks of lines that were
- * too long. */
+/* Adds lines to the response until its `state` arrives, for at most wait_ns.  Returns
+ * RESPONSE_TIMED_OUT if it is still incomplete.  *skipped counts the discarded chunks of overlong
+ * lines. */
 static enum response_status read_lines(struct response *self, struct process *process,
                                        int64_t wait_ns, int *skipped) {
-    /* Only the kind of a line matters here, and parsing that needs no names of nodes. */
+    /* Only the kind of a line matters here, which can be parsed without node names. */
     static const struct trace_header no_nodes = { .elect.nodes = 0 };
     const int64_t until_ns = sys_real_ns() + wait_ns;
     for (;;) {
@@ -129,28 +128,28 @@ static enum response_status read_lines(struct response *self, struct process *pr
         (void)sys_poll(
             fds, count,
             time_min(left_ns, process->out < 0 ? EXIT_POLL_INTERVAL_NS : POLL_INTERVAL_NS));
-        /* While it writes only to stderr, that file must not fill the disk. */
+        /* A program that writes only to stderr must not fill the disk. */
         if (fds[0].revents == 0)
             process_trim_log(process);
     }
 }
 
-/* The wait for an answer that has not come at once. */
+/* State of a wait that has outlasted the first poll interval. */
 struct slow_wait {
     int64_t timeout_ns;
     int64_t from_ns;  /* real time */
-    int64_t spent_ns; /* of the timeout, before clock began to count */
+    int64_t spent_ns; /* part of the timeout used before `clock` started */
     struct program_clock clock;
     struct wait_handle waiting;
 };
 
-/* Returns after how much real time a wait ends, however little the program has run. */
+/* Returns the real-time limit of a wait, which applies however little CPU time the program got. */
 static int64_t longest_wait_ns(const struct process *process, int64_t timeout_ns) {
     const int64_t max_ns = process->launcher->wait_max_ns;
     return max_ns > 0 ? max_ns : RESPONSE_REAL_TIME_FACTOR * timeout_ns;
 }
 
-/* Gives a program timeout_ns, of which spent_ns have just passed. */
+/* Starts a timeout of timeout_ns, of which spent_ns have already passed. */
 static void set_timeout(struct slow_wait *self, const struct process *process, int64_t timeout_ns,
                         int64_t spent_ns) {
     self->timeout_ns = timeout_ns;
@@ -164,7 +163,7 @@ static void set_timeout(struct slow_wait *self, const struct process *process, i
                                   longest_wait_ns(process, timeout_ns) / 1000);
 }
 
-/* Goes on reading an answer in slices, and asks between them whether the time is up. */
+/* Continues reading a response, checking the timeout after each poll interval. */
 static enum response_status read_slow_response(struct response *self, struct process *process,
                                                struct slow_wait *wait, int *skipped) {
     for (;;) {
@@ -180,7 +179,8 @@ static enum response_status read_slow_response(struct response *self, struct pro
             wait->timeout_ns - left_ns >= RESPONSE_TIMEOUT_NS)
             response_notify_slow_init(process->launcher);
 
-        /* Even if it is over: the answer may have come while we ourselves waited for a core. */
+        /* Read even after the timeout: the response may have arrived while this thread waited for a
+         * CPU. */
         const enum response_status status =
             read_lines(self, process, is_expired ? 0 : POLL_INTERVAL_NS, skipped);
         if (status != RESPONSE_TIMED_OUT || response_is_cancelled(process))
@@ -195,7 +195,7 @@ static enum response_status read_slow_response(struct response *self, struct pro
 
 enum response_status response_read(struct response *self, struct process *process,
                                    int64_t timeout_ns) {
-    /* Nearly all answers come within POLL_INTERVAL_NS, and nothing is measured for them. */
+    /* Nearly all responses arrive within POLL_INTERVAL_NS, and need no time accounting. */
     int skipped = 0;
     self->lines.end = 0;
     self->count = 0;

@@ -1,4 +1,4 @@
-/* Descends into two lines of JSON for as long as one member explains why they differ. */
+/* Compares two JSON lines, descending to the innermost member that differs. */
 #include "runtime/program/response_diff.h"
 
 #include <string.h>
@@ -9,9 +9,9 @@
 
 enum { PATH_BYTES = 60, VALUE_BYTES = 40, CONTEXT_BYTES = 10, NAME_BYTES_MAX = 200 };
 
-/* A value as it is written, or a whole line. */
+/* The source text of a value, or a whole line. */
 struct span {
-    const char *at; /* NULL: it is missing */
+    const char *at; /* NULL if missing */
     size_t length;
 };
 
@@ -94,7 +94,7 @@ static bool enter(struct pair *pair, struct text *path) {
     return both_are(*pair, JSON_ARRAY) && enter_item(pair, path);
 }
 
-/* ---- words ---- */
+/* ---- formatting ---- */
 
 static void add_value(struct span value, size_t differs_at, struct text *out) {
     if (value.at == NULL) {
@@ -123,8 +123,8 @@ static const char *body_of(struct span line) {
     return is_object && json_find(body, "type") != NULL ? body : NULL;
 }
 
-/* Names what differs in two lines, and returns its values.  Another type explains all the rest, and
- * so does another receiver. */
+/* Describes where two lines differ, and returns the two values.  A different type or receiver is
+ * reported in preference to other fields. */
 static struct pair describe_location(struct pair lines, struct text *out) {
     const struct pair bodies = pair_of(body_of(lines.first), body_of(lines.second));
     if (!both_are(bodies, JSON_OBJECT)) {

@@ -1,4 +1,5 @@
-/* The error names no node: all run the same program, and which one fails first is chance. */
+/* Detects programs that fail to start.  The error names no node, since all run the same program and
+ * any may fail first. */
 #include "runtime/program/startup_check.h"
 
 #include "core/base/error.h"
@@ -14,13 +15,14 @@
     "\nIt was run as a JSON node (ringleader help nodes). A server that uses the network itself "  \
     "needs --works PATTERN or --state COMMAND (ringleader help embedded)."
 
-enum { EXCERPT_BYTES = 230, BRIEF_EXCERPT_BYTES = 100 }; /* they leave space for the advice */
+/* Small enough to leave space for the advice. */
+enum { EXCERPT_BYTES = 230, BRIEF_EXCERPT_BYTES = 100 };
 
-/* What a program has written to stdout. */
+/* Summary of a program's stdout. */
 struct printed {
     bool has_responded;
-    struct text parse_error; /* of the first wrong line that may be meant as a message */
-    struct stderr_tail tail; /* of the lines that are no messages */
+    struct text parse_error; /* for the first invalid line that looks like JSON */
+    struct stderr_tail tail; /* the lines that are not messages */
 };
 
 static void read_printed(const struct trace_header *header, const struct response *response,
@@ -40,7 +42,7 @@ static void read_printed(const struct trace_header *header, const struct respons
     }
 }
 
-/* Returns false if it has printed nothing but messages. */
+/* Appends the program's non-message output.  Returns false if there is none. */
 static bool add_stdout(const struct printed *printed, struct text *out) {
     struct text excerpt = text_local(EXCERPT_BYTES);
     stderr_tail_describe(&printed->tail, &excerpt);

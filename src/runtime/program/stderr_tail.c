@@ -1,4 +1,4 @@
-/* Goes by the shape that error reports have in most languages, and not by the language. */
+/* Finds the error in a program's output, using heuristics that fit most languages. */
 #include "runtime/program/stderr_tail.h"
 
 #include <ctype.h>
@@ -8,8 +8,8 @@
 #include "core/base/macros.h"
 #include "core/base/text.h"
 
-enum { READ_BYTES = 1024 };     /* of each line */
-enum { MESSAGE_LINES_MAX = 4 }; /* between an error and its trace */
+enum { READ_BYTES = 1024 };     /* per line */
+enum { MESSAGE_LINES_MAX = 4 }; /* between an error and its stack trace */
 
 /* ---- kinds of lines ---- */
 
@@ -36,7 +36,7 @@ bool stderr_tail_is_error_line(const char *line) {
     return false;
 }
 
-/* Is it what runtimes and parsers of options add after any error? */
+/* Returns true for boilerplate that runtimes and option parsers print after an error. */
 static bool is_trailer(const char *line) {
     static const char *const prefixes[] = { "note: ",       "hint: ",    "detail: ",
                                             "usage: ",      "try '",     "try `",
@@ -50,7 +50,7 @@ static bool is_trailer(const char *line) {
     return line[0] == '(' && strchr(line, ')') == line + length - 1;
 }
 
-/* ---- taking lines ---- */
+/* ---- processing lines ---- */
 
 /* Adds a line, with an ellipsis if it is longer than bytes_max. */
 static void add_shortened(const char *line, size_t bytes_max, struct text *out) {
@@ -66,8 +66,8 @@ static void add_shortened(const char *line, size_t bytes_max, struct text *out) 
     text_add(out, "...");
 }
 
-/* Notes a frame such as `  File "/home/me/raft.py", line 12, in step`, unless it is in a library or
- * has no file, like <string>. */
+/* Records the location of a frame such as `  File "/home/me/raft.py", line 12, in step`, unless it
+ * is in a library or has no file, like <string>. */
 static void record_location(struct stderr_tail *self, const char *line) {
     char path[300], number[12];
     if (sscanf(line, " File \"%299[^\"]\", line %11[0-9]", path, number) != 2)
@@ -86,7 +86,7 @@ static void add_indented(struct stderr_tail *self, const char *line) {
     if (!self->is_last_message || self->messages_since_error == 0)
         return;
 
-    /* The statement above either begins a report of its own ("Lost: the lease"), or is a frame. */
+    /* The preceding message either starts a new report ("Lost: the lease") or is a stack frame. */
     if (strstr(self->message.text, ": ") != NULL)
         self->error.text[0] = '\0';
     self->messages_since_error--;
@@ -108,7 +108,7 @@ static void add_message(struct stderr_tail *self, bool is_error) {
     }
 }
 
-/* The line is not empty, and has no blanks at its end. */
+/* `line` must not be empty or have trailing blanks. */
 static void add_line(struct stderr_tail *self, const char *line) {
     const bool is_indented = isspace((unsigned char)line[0]);
     const bool is_heading = line[strlen(line) - 1] == ':',
@@ -144,7 +144,7 @@ void stderr_tail_add(struct stderr_tail *self, const char *lines, size_t length)
         for (bytes = strlen(line.data); bytes > 0 && isspace((unsigned char)line.data[bytes - 1]);)
             line.data[--bytes] = '\0';
 
-        /* A report of several errors draws a margin to the left of each. */
+        /* Strip the margin that a multi-error report draws to the left of each error. */
         const char *margin = line.data + strspn(line.data, " ");
         if (bytes > 0)
             add_line(self, text_starts_with(margin, "| ") ? margin + 2 : line.data);

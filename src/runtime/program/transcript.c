@@ -1,4 +1,4 @@
-/* Records a life, and plays it to another process. */
+/* Records a transcript and replays it to another process. */
 #include "runtime/program/transcript.h"
 
 #include <stdlib.h>

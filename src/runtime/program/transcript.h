@@ -1,4 +1,4 @@
-/* The record of one life of a node: each line that its program got, with the answer. */
+/* The transcript of one incarnation of a node: each line sent to its program, with the response. */
 #pragma once
 
 #include <stdbool.h>
@@ -9,27 +9,27 @@
 #include "runtime/program/process.h"
 #include "runtime/threads/buffer.h"
 
-/* It begins as zeroes.  Of a very long life, or without memory, only the beginning is recorded. */
+/* Zero-initialize.  Recording stops at a size limit, or when out of memory. */
 struct transcript {
-    struct buffer text;  /* lines and answers, in turn */
+    struct buffer text;  /* lines and responses, alternating */
     struct buffer steps; /* their lengths */
     bool is_full;
 };
 
-/* A line that the program has ignored gets no answer. */
+/* Append a line and its response.  A line that the program ignored has no response. */
 void transcript_add_line(struct transcript *self, const char *line, size_t length);
 void transcript_add_response(struct transcript *self, const struct response *response);
 
 enum replay_result {
     REPLAY_SAME,
-    REPLAY_DIFFERS, /* also if the process ends or hangs */
-    REPLAY_UNKNOWN, /* after a signal, without memory, or on a machine that is too busy */
+    REPLAY_DIFFERS, /* also if the process exits or hangs */
+    REPLAY_UNKNOWN, /* after a signal, out of memory, or on a busy machine */
 };
 
-/* Gives a process the lines one by one, and compares its answers byte for byte.  It has timeout_ns
- * for each. */
+/* Sends the recorded lines to `process` and compares its responses byte for byte.  timeout_ns
+ * applies to each response. */
 enum replay_result transcript_replay(const struct transcript *self, struct process *process,
                                      int64_t timeout_ns);
 
-/* Leaves an empty record. */
+/* Frees the transcript and leaves it empty. */
 void transcript_free(struct transcript *self);

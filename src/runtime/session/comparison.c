@@ -1,9 +1,5 @@
-/* A second run (--beside) with other settings or nodes, which gets the commands of the first.
- *
- * `overrides` is the settings in which it differs.  It follows the history of the first run, and
- * repeats each command at the same time.  A command is meant for a role more than for a name: each
- * node of the first run has a partner in the second that gets its faults, and where possible the
- * two leaders are partners. */
+/* The comparison cluster.  It follows the history of the first run and repeats each command at the
+ * same time, with its nodes mapped so that, where possible, the two leaders correspond. */
 #include "runtime/session/comparison.h"
 
 #include <stdlib.h>
@@ -33,15 +29,16 @@
 #include "runtime/session/subject_session.h"
 #include "runtime/threads/cluster.h"
 
-/* About 25 ms of work: catching up must not delay a key, and programs answer slowly. */
+/* About 25 ms of work, so that catching up does not delay key handling.  Programs are much
+ * slower. */
 enum { EVENTS_PER_CALL = 50000, PROGRAM_EVENTS_PER_CALL = 200 };
 
 #define BUILT_IN "built-in"
 
-/* ---- its settings ----------------------------------------------------------------------- */
+/* ---- settings ---- */
 
-/* Is the first word a setting, or a typo of one, rather than the name of a program?  No word at
- * all counts as an empty list of settings. */
+/* Returns true if the first word is a setting or a misspelled one, rather than a program name.  An
+ * empty argument counts as an empty list of settings. */
 static bool starts_with_setting(const char *argument) {
     const char *known[SETTINGS_MAX];
     struct text word = text_local(NAME_BYTES);
@@ -196,8 +193,8 @@ void comparison_label(const struct comparison *self, enum comparison_side side, 
 
 /* ---- opening ---------------------------------------------------------------------------- */
 
-/* Starts the second run from time 0, with an empty history and each node as its own partner.
- * Returns false on failure. */
+/* Starts the second run from time 0, with an empty history and the identity mapping.  Returns false
+ * on failure. */
 static bool start(struct comparison *self, struct err_info *info) {
     self->mapped_us = TIME_PAST;
     for (uint8_t i = 0; i < NODES_MAX; i++)
@@ -207,7 +204,8 @@ static bool start(struct comparison *self, struct err_info *info) {
 
     /* It is interactive so that it does not end by itself. */
     const struct session_options options = { .header = &self->header, .interactive = true };
-    programs_launcher.is_interactive = true; /* the screen is frozen meanwhile: do not wait long */
+    /* The screen is blocked meanwhile, so use short timeouts. */
+    programs_launcher.is_interactive = true;
     const enum err err = session_open(&self->session, &options);
     programs_launcher.is_interactive = false;
     *info = self->session.info;
@@ -240,11 +238,11 @@ void comparison_close(struct comparison *self) {
     free(self);
 }
 
-/* ---- partners --------------------------------------------------------------------------- */
+/* ---- node mapping ---- */
 
-/* Gives `node` of the first run this partner, by swapping it with its old one.  That is done
- * only if the two are interchangeable in the second run: both are healthy, and their links are
- * cut alike. */
+/* Maps `node` of the first run to `counterpart`, by swapping with its old counterpart.  Does
+ * nothing unless the two are interchangeable in the second run: both healthy, and with the same
+ * links cut. */
 static void remap(const struct comparison *self, const struct state *second, uint8_t node,
                   uint8_t counterpart, struct node_map *node_map) {
     const struct node_set healthy = set_minus(state_running(second), self->impaired);
@@ -262,8 +260,8 @@ static void remap(const struct comparison *self, const struct state *second, uin
             return;
     }
 
-    /* The node that had this partner gets the old one.  The search ends, because `of` is always a
-     * permutation. */
+    /* The node that mapped to `counterpart` gets the old one.  The search terminates because `of`
+     * is a permutation. */
     uint8_t other = 0;
     while (node_map->of[other] != counterpart)
         other++;
@@ -275,7 +273,7 @@ struct node_map comparison_node_map(const struct comparison *self, const struct 
                                     const struct state *second, int64_t now_us) {
     struct node_map node_map = self->node_map;
 
-    /* Several may lead, so the present partner may be a leader as well, and is then kept. */
+    /* With several leaders, the current counterpart may also lead, and is then left unchanged. */
     const int64_t second_us = comparison_time_us(self, now_us);
     const uint8_t leader = state_leader(first, now_us),
                   second_leader = state_leader(second, second_us);
@@ -289,7 +287,7 @@ struct node_map comparison_node_map(const struct comparison *self, const struct 
     return node_map;
 }
 
-/* Maps a set of nodes of the first run to their partners in the second. */
+/* Maps a set of nodes from the first run to the second. */
 static struct node_set map_nodes(const struct node_map *self, struct node_set nodes) {
     struct node_set mapped = SET_EMPTY;
     for (uint8_t i = 0; i < NODES_MAX; i++) {
@@ -312,8 +310,8 @@ void node_map_apply(const struct node_map *self, struct command *command) {
 
 /* ---- following the first run ------------------------------------------------------------ */
 
-/* Gives the second run the command of `event`, which has the number self->followed in the first
- * run's history.  Commands of one instant have the same partners. */
+/* Submits the command of `event`, number self->followed in the first run's history, to the second
+ * run.  Commands of the same instant use the same mapping. */
 static void mirror_command(struct comparison *self, const struct history *first,
                            struct event *event) {
     struct command *command = &event->command;
@@ -329,13 +327,13 @@ static void mirror_command(struct comparison *self, const struct history *first,
 
     engine_submit(&self->session.engine, command, 1);
 
-    /* Note which nodes now have a faulty link, disk or clock, for they must keep their partners. */
+    /* Track the nodes with a faulty link, disk or clock, which must not be remapped. */
     struct node_set nodes = command->nodes;
     const bool fault = command->fails || command->hangs || command->delay_us != 0 ||
                        command->ppm != 0 || command->drift_ppm != 0 || command->step_us != 0;
 
-    /* A command for all links tells no nodes apart, and remap() compares cuts by itself.  Commands
-     * for links have no `nodes`, so repairing a link leaves its ends impaired. */
+    /* A command for all links does not distinguish nodes, and remap() compares cuts itself.  Link
+     * commands name no nodes, so healing a link leaves its ends impaired. */
     if (command_affects_links(command) && command->from < NODES_MAX && command->to < NODES_MAX) {
         if (fault)
             nodes = set_with(set_of(command->from), command->to);
@@ -362,9 +360,9 @@ static bool run_until(struct comparison *self, int64_t to_us, int *budget) {
     return false;
 }
 
-/* Repeats the first run's commands up to to_us, and runs the second as far.  Returns false if
- * one turn's budget of events is spent first, or if the run has failed.  A run in real time cannot
- * be hurried: it gets each command late, as soon as it is ready. */
+/* Repeats the first run's commands up to to_us, and advances the second run to that time.  Returns
+ * false if the event budget runs out first, or if the run has failed.  A real-time run cannot be
+ * fast-forwarded, so it gets each command late, once it is ready. */
 static bool catch_up(struct comparison *self, const struct history *first, int64_t to_us) {
     const bool is_real_time = self->header.subject->runs_in_real_time;
     int budget =

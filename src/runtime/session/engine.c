@@ -1,8 +1,6 @@
-/* The engine hides where a run's events come from.  There are three sources: the simulator
- * (virtual time), a cluster (nodes in real time), and a trace.
- *
- * The simulator is "paced" if a pacer ties its virtual time to the real clock, for someone who
- * watches. */
+/* A common interface to the three sources of events: the simulator (virtual time), a cluster (real
+ * time), and a trace.  The simulator is "paced" if a pacer ties its virtual time to the real
+ * clock. */
 #include "runtime/session/engine.h"
 
 #include <stdlib.h>
@@ -25,11 +23,11 @@
 #include "runtime/threads/pacer.h"
 #include "runtime/threads/sys.h"
 
-#define WAIT_MAX_NS INT64_C(100000000) /* the longest sleep before the caller gets an answer */
+#define WAIT_MAX_NS INT64_C(100000000) /* longest sleep before returning to the caller */
 
 /* ---- the simulator ---------------------------------------------------------------------- */
 
-/* The simulator's sink: keeps an event until the caller takes it. */
+/* The simulator's sink: queues an event for engine_next(). */
 static void enqueue(struct event_sink *sink, const struct event *event) {
     struct engine *self = (struct engine *)sink; /* its first member */
     if (!buffer_add(&self->queue, event, sizeof *event))
@@ -37,7 +35,8 @@ static void enqueue(struct event_sink *sink, const struct event *event) {
             err_describe(&self->info, ERR_NO_MEMORY, "out of memory for the simulator's events");
 }
 
-/* Has the engine or its ring an error?  The ring's is copied into self->err and self->info. */
+/* Returns true if the engine or its network has an error, which is copied to self->err and
+ * self->info. */
 static bool has_failed(struct engine *self) {
     if (self->err == ERR_NONE && self->network->err != ERR_NONE) {
         self->err = self->network->err;
@@ -46,15 +45,16 @@ static bool has_failed(struct engine *self) {
     return self->err != ERR_NONE;
 }
 
-/* Simulates the next thing that is due by until_us, and by the paced clock; its events go into
- * the queue.  Returns ENGINE_EVENT if something was due, ENGINE_TIME if until_us is reached, and
- * otherwise ENGINE_IDLE. */
+/* Simulates the next step that is due by until_us and by the paced clock, and queues its events.
+ * Returns ENGINE_EVENT if a step ran, ENGINE_TIME if until_us was reached, and otherwise
+ * ENGINE_IDLE. */
 static enum engine_status step_sim(struct engine *self, int64_t until_us) {
     int64_t to_us = until_us;
     if (self->paced)
         to_us = time_min(to_us, pacer_read(&self->pacer, sys_now_ns()));
 
-    /* If our process was suspended, the pacer leaves that time out; a CLOCK event tells of it. */
+    /* The pacer skips any time for which this process was suspended, and reports it in a CLOCK
+     * event. */
     pacer_report_gap(&self->pacer, self->network->now_us, &self->sink);
     to_us = time_max(to_us, self->network->now_us);
 
@@ -62,15 +62,15 @@ static enum engine_status step_sim(struct engine *self, int64_t until_us) {
     if (to_us == TIME_NEVER && sim_next_us(self->sim) == TIME_NEVER)
         return ENGINE_IDLE;
     if (self->paced)
-        sim_notify_idle(self->sim, &self->sink); /* a viewer wants to know why all is quiet */
+        sim_notify_idle(self->sim, &self->sink); /* lets a viewer see why the cluster is idle */
     if (!has_failed(self) && sim_step(self->sim, to_us, &self->sink))
         return ENGINE_EVENT;
 
     return to_us >= until_us ? ENGINE_TIME : ENGINE_IDLE;
 }
 
-/* Takes the next event from the queue, and runs the simulator to refill it.  With ENGINE_BLOCK it
- * sleeps at most once, until the paced clock reaches the next thing that is due. */
+/* Returns the next queued event, running the simulator to refill the queue.  With ENGINE_BLOCK,
+ * sleeps at most once, until the next step is due. */
 static enum engine_status next_from_sim(struct engine *self, int64_t until_us,
                                         enum engine_wait wait, struct event *out) {
     for (;;) {
@@ -200,8 +200,7 @@ void engine_close(struct engine *self) {
 
 /* ---- any engine ------------------------------------------------------------------------- */
 
-/* Takes the next event of the nodes that run in real time.  With ENGINE_BLOCK it blocks at most
- * once. */
+/* Returns the next event of a real-time cluster.  With ENGINE_BLOCK, blocks at most once. */
 static enum engine_status next_from_cluster(struct engine *self, int64_t until_us,
                                             enum engine_wait wait, struct event *out) {
     for (;; wait = ENGINE_POLL) {
@@ -249,8 +248,8 @@ void engine_submit(struct engine *self, const struct command *commands, int coun
     if (self->cluster != NULL)
         cluster_submit(self->cluster, commands, count);
 
-    /* They run at the time of the last event taken, not at the paced clock's, so that the run
-     * does not depend on how fast the screen is drawn. */
+    /* Commands run at the time of the last event returned, not that of the paced clock, so that the
+     * run does not depend on the frame rate. */
     for (int i = 0; self->sim != NULL && i < count; i++)
         sim_command(self->sim, &commands[i], &self->sink);
 }

@@ -1,10 +1,11 @@
-/* Finds in the history the events that explain another one, for the answer to "why?".
+/* Searches the history for the events that explain another event.
  *
  * A step is all that one node does at one instant in response to one cause, a message or a timer.
  * The rules of the built-in election that matter here are: 1, a free node starts a pre-vote; 2, it
  * handles a pre-vote; 4, its heartbeat returns with votes; 5, it sends a heartbeat and votes for
  * itself; 6, it steps down when its lease is over.  Within a step, rule 6 comes first, then the
- * message, then rule 5, then rule 1. */
+ * message, then rule 5, then rule 1.
+ */
 #include "runtime/session/explanation_search.h"
 
 #include "core/base/node.h"
@@ -18,9 +19,9 @@
 #include "core/trace/subject.h"
 #include "runtime/session/history.h"
 
-enum { SEND_LOOKBACK = 65536 }; /* events searched for the sending of a message */
+enum { SEND_LOOKBACK = 65536 }; /* maximum number of events searched for a SEND */
 
-/* Is this the node's own event, a message from it or to it, or an event about all nodes? */
+/* Returns true for an event at the node, a message from or to it, or a cluster-wide event. */
 static bool concerns(const struct event *event, uint8_t node) {
     const struct command *command = &event->command;
     switch (event->kind) {
@@ -41,9 +42,9 @@ static bool concerns(const struct event *event, uint8_t node) {
     }
 }
 
-/* Is the event worth stopping at, at this level of detail?  A met expectation changes nothing,
- * and neither does following nobody or oneself.  The membership only follows a death or a
- * revival, and matters only under the quorum policy that uses it. */
+/* Returns true if the event passes `filter`.  A met expectation changes nothing, and neither does
+ * following nobody or oneself.  Membership changes only mirror kills and revivals, and matter only
+ * under the quorum policy that uses them. */
 static bool passes_filter(enum quorum_policy policy, const struct event *event,
                           enum explanation_filter filter) {
     const bool follows = event->leader < NODES_MAX && event->leader != event->node;
@@ -65,8 +66,8 @@ size_t explanation_find_event(const struct history *history, size_t from, size_t
     };
     const enum quorum_policy policy = history_newest(history)->header.elect.policy;
 
-    /* Backward, history_find() begins before `at`; forward it begins at `at`, so step past the last
-     * find. */
+    /* history_find() excludes `at` backward but includes it forward, so step past the last
+     * match. */
     for (size_t at = from;; at += direction == HISTORY_FORWARD) {
         at = history_find(history, kinds[filter], at, direction, &event);
         if (at >= end)
@@ -76,15 +77,16 @@ size_t explanation_find_event(const struct history *history, size_t from, size_t
     }
 }
 
-/* Did the event happen at this node, rather than being a command or a verdict that names it? */
+/* Returns true if the event happened at this node, and is not a command or verdict that merely
+ * names it. */
 static bool happened_at(const struct event *event, uint8_t node) {
     return event->node == node && event->kind != EVENT_COMMAND && event->kind != EVENT_VIOLATION &&
            event->kind != EVENT_EXPECT;
 }
 
 size_t explanation_find_last_change(const struct history *history, size_t end, uint8_t node) {
-    /* To follow nobody or oneself is often just a part of another turn at the same instant, such as
-     * a change of role.  That turn says more, and is preferred. */
+    /* Following nobody or oneself is often part of another change at the same instant, such as a
+     * new role.  That change is more informative, so prefer it. */
     struct event event;
     const enum quorum_policy policy = history_newest(history)->header.elect.policy;
     size_t follow = end;
@@ -106,8 +108,8 @@ size_t explanation_find_last_change(const struct history *history, size_t end, u
     }
 }
 
-/* May this event come between the events of one step of the node?  Verdicts about them may, and
- * so may the acknowledgement at another node, which in the model checker arrives at once. */
+/* Returns true if the event can occur between the events of one step of `node`: a verdict, or an
+ * acknowledgement at another node, which in the model checker arrives immediately. */
 static bool may_interleave(const struct event *event, uint8_t node) {
     if (event->kind == EVENT_VIOLATION || event->kind == EVENT_EXPECT)
         return true;
@@ -146,9 +148,9 @@ static size_t find_cause(const struct history *history, size_t number, const str
     return number;
 }
 
-/* Searches forward for the result of a message that has arrived, or of a leader's voting for
- * another: the first later event of the same step that gives a reason.  Returns true if it has
- * copied one into *answer. */
+/* Searches forward for the outcome of a delivered message, or of a leader voting for another node:
+ * the first later event of the same step that has a reason.  Returns true if one was copied to
+ * *outcome. */
 static bool find_outcome(const struct history *history, size_t number, const struct event *event,
                          struct event *outcome) {
     const bool role = event->kind == EVENT_ROLE && event->reason == REASON_VOTED_FOR_ANOTHER;
@@ -198,9 +200,8 @@ static bool find_outcome(const struct history *history, size_t number, const str
     return false;
 }
 
-/* Searches backward from the number `before` for the SEND of the message that `about` is about;
- * for a SKIP, that is the attempt which got no answer.  Returns true if it has copied one into
- * *sent. */
+/* Searches backward from number `before` for the SEND of the message in `event`; for a SKIP, that
+ * is the unacknowledged attempt.  Returns true if one was copied to *sent. */
 static bool find_sent(const struct history *history, size_t before, const struct event *event,
                       struct event *sent) {
     const bool skip = event->kind == EVENT_SKIP;
@@ -223,11 +224,11 @@ static bool find_sent(const struct history *history, size_t before, const struct
     return false;
 }
 
-/* Returns after how many events the state is the one in which the node decided on `event`.
- * `number` and `cause` are the numbers of that event and of its cause.  It is the state before
- * the cause, with two exceptions that include the next event: a leader that stepped down (rule
- * 6) reads the message as a follower, and a node that starts a pre-vote after a resignation was
- * freed by it. */
+/* Returns the number of events that give the state in which the node decided on `event`.  `number`
+ * and `cause` are the numbers of that event and of its cause.  This is the state before the cause,
+ * with two exceptions that include the next event: a leader that stepped down (rule 6) reads the
+ * message as a follower, and a node that starts a pre-vote after a resignation was released by
+ * it. */
 static size_t state_before(const struct history *history, size_t cause, size_t number,
                            const struct event *event) {
     struct event first;
@@ -240,7 +241,7 @@ static size_t state_before(const struct history *history, size_t cause, size_t n
 
     history_get(history, cause + 1, &first);
 
-    /* To give up is to end one's own role: the lease is over or never came, or the node resigns. */
+    /* The node ended its own role: its lease expired or was never acquired, or it resigned. */
     const bool has_stepped_down = first.kind == EVENT_ROLE && reason_is_step_down(first.reason);
     const bool released = first.kind == EVENT_RELEASE && event->kind == EVENT_PRE_VOTE;
     const bool same_step = first.node == event->node && first.t_us == event->t_us;

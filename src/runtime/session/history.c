@@ -1,8 +1,9 @@
-/* Keeps the events of a run in memory, so that the dashboard can go back to any moment.
+/* Stores the events of a run in memory, so that the dashboard can rewind to any time.
  *
- * Events are numbered from 0 and stored in blocks of HISTORY_BLOCK_EVENTS.  Each block begins with
- * a snapshot of the state and the view (what is drawn of it) before its first event. When memory is
- * short the oldest blocks are forgotten, and self->first rises. */
+ * Events are numbered from 0 and stored in blocks.  Each block starts with a snapshot of the state
+ * and the view before its first event.  When memory is short, the oldest blocks are dropped and
+ * self->first increases.
+ */
 #include "runtime/session/history.h"
 
 #include <stdlib.h>
@@ -19,7 +20,7 @@
 #include "runtime/threads/buffer.h"
 
 struct history_block {
-    unsigned kinds; /* that it has: a set of enum history_kind */
+    unsigned kinds; /* bit set of the event classes in this block */
     struct history_cursor before;
     struct event event[HISTORY_BLOCK_EVENTS];
 };
@@ -27,7 +28,7 @@ struct history_block {
 struct history_store {
     struct state state;           /* after all events */
     struct view newest;           /* likewise */
-    struct buffer full;           /* of pointers to owned blocks, from that of `first` on */
+    struct buffer full;           /* pointers to the owned full blocks, oldest first */
     struct history_block filling; /* the newest block */
 };
 
@@ -135,13 +136,13 @@ void history_add(struct history *self, const struct event *event) {
     if (at < HISTORY_BLOCK_EVENTS - 1)
         return;
 
-    /* Forget old blocks until there is memory for this one. */
+    /* Drop old blocks until there is memory for this one. */
     while (self->first < self->count && !store_block(self)) {
         if (!drop_oldest(self))
             self->first = self->count; /* no memory even for this block alone */
     }
 
-    /* Keep within the limit, but never forget the block that has just been filled. */
+    /* Enforce the limit, but never drop the block that was just filled. */
     while (self->bytes > self->bytes_max && self->first + HISTORY_BLOCK_EVENTS < self->count)
         (void)drop_oldest(self);
     begin_block(self);
@@ -176,8 +177,8 @@ const struct view *history_newest(const struct history *self) {
 
 const struct view *history_view(const struct history *self, struct history_cursor *cursor,
                                 size_t number) {
-    /* It goes on from where the cursor is, if that is earlier in the same block, and otherwise from
-     * the block's snapshot. */
+    /* Resume from the cursor if it is earlier in the same block, otherwise from the block's
+     * snapshot. */
     const size_t begin = number - number % HISTORY_BLOCK_EVENTS;
     REQUIRE(number >= self->first && number <= self->count);
 

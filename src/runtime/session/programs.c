@@ -1,8 +1,8 @@
-/* Finds the program that nodes run, and prepares the one launcher that starts them all.
+/* Locates node programs and prepares the launcher that starts them.
  *
- * A command that comes from a trace is untrusted and never started.  A twin is a second copy of a
- * node's program that gets the same input, to test whether the program is deterministic; only one
- * run has twins, since they double the cost. */
+ * A command from a trace is untrusted and never started.  Only one run checks determinism, since
+ * the shadow processes double its cost.
+ */
 #include "runtime/session/programs.h"
 
 #include <fcntl.h>
@@ -29,11 +29,12 @@
 
 struct launcher programs_launcher;
 
-static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER; /* for opening it, and its folder */
+/* Protects opening the launcher, and its folder. */
+static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 static struct {
-    atomic_bool by_seed; /* runs with `seed` have twins; otherwise the first run has */
+    atomic_bool by_seed; /* check the runs with `seed`, instead of the first run */
     uint64_t seed;
-    atomic_bool done; /* the first run has had its twins */
+    atomic_bool done; /* the first run has claimed the check */
 } determinism_check;
 static char untrusted[PROGRAM_BYTES], trusted[PROGRAM_BYTES]; /* set before anything runs */
 
@@ -63,8 +64,8 @@ bool programs_on_path(const char *word) {
     return false;
 }
 
-/* Copies the first word of a shell command into `word`.  Returns true if that is the plain name
- * of a program, and false if it is empty or shell syntax, which only the shell can judge. */
+/* Copies the first word of a shell command to `word`.  Returns true if it is a plain program name,
+ * and false if it is empty or shell syntax. */
 static bool program_name(const char *command, char word[PATH_MAX]) {
     static const char *const shell_builtins[] = { "cd",    "exec", "export", "if",   "while",
                                                   "for",   ".",    ":",      "eval", "ulimit",
@@ -82,20 +83,20 @@ static bool program_name(const char *command, char word[PATH_MAX]) {
     return text.length > 0 && !text.truncated && strpbrk(word, "'\"\\$`=(){};&|<>*?[~!#") == NULL;
 }
 
-/* Is this program of the gallery written in C?  Those have a dot in their name; the others are
- * Python. */
+/* Returns true if an example program is written in C, which a dot in its name indicates.  The
+ * others are Python. */
 static bool is_c(const struct builtin *program) {
     return strchr(program->name, '.') != NULL;
 }
 
-/* Does this word name a Python file, rather than an option or anything else? */
+/* Returns true if `path` is a Python file and not an option. */
 static bool is_python(const char *path) {
     const char *suffix = strrchr(path, '.');
     return path[0] != '-' && suffix != NULL && text_equal(suffix, ".py");
 }
 
-/* Checks that a shell can run the file at this path.  If not, it returns ERR_USAGE, and *info
- * tells how to mend that. */
+/* Checks that a shell can run the file at `path`.  If not, returns ERR_USAGE with advice in
+ * *info. */
 static enum err check_file(const char *path, struct err_info *info) {
     struct stat status;
     if (stat(path, &status) != 0 || S_ISDIR(status.st_mode))
@@ -123,8 +124,8 @@ static enum err check_file(const char *path, struct err_info *info) {
                         path, path);
 }
 
-/* Refuses the bare name of a server.  It may be installed, but without a configuration
- * it forms no cluster, so the entry of a catalog was meant. */
+/* Rejects the bare name of a server.  Without a configuration it forms no cluster, so the user
+ * probably wants the catalog entry. */
 static enum err reject_bare_server(const char *command, struct err_info *info) {
     const struct catalog_alias *alias = catalog_find_alias(command);
     if (alias == NULL || !alias->is_server)
@@ -134,7 +135,7 @@ static enum err reject_bare_server(const char *command, struct err_info *info) {
                         command, alias->name);
 }
 
-/* Returns a similar name, or NULL: python3, a program of the gallery, or an entry of a catalog. */
+/* Returns a similar name (python3, an example program or a catalog entry), or NULL. */
 static const char *nearest_name(const char *word) {
     const struct catalog_alias *alias = catalog_find_alias(word);
     if (alias != NULL)
@@ -291,16 +292,16 @@ enum err programs_prepare(const struct trace_header *header, char *command, stru
     }
 
     const char *folder = programs_launcher.folder, *name = program->name;
-    /* The command begins with the example's name.  In the shell commands below, each compiler
-     * writes to a file named by its shell's pid ($$), so no node runs a half-written program, and
-     * -S spares Python the import of `site`. */
+    /* The command starts with the example's name.  In the shell commands below, each compiler
+     * writes to a file named after its shell's pid ($$), so that no node runs a half-written
+     * program.  -S skips Python's import of `site`. */
     const char *arguments = effective + strlen(name);
     if (is_c(program)) { /* the first node compiles it; several may try at once, so without -O */
         snprintf(command, PROGRAM_COMMAND_BYTES,
                  "cd '%s' && { test -x '%s' || { cc -std=c11 -o $$ '%s.c' && mv $$ '%s'; }; } "
                  "&& exec './%s'%s",
                  folder, name, name, name, name, arguments);
-    } else { /* `python3` may be a slow wrapper, as with pyenv: the first node looks behind it */
+    } else { /* `python3` may be a slow wrapper, as with pyenv, so the first node resolves it */
         snprintf(command, PROGRAM_COMMAND_BYTES,
                  "p='%s/python3'; test -x \"$p\" || ln -s \"$(python3 -Sc 'import sys; "
                  "print(sys.executable)')\" \"$p\" 2> /dev/null; test -x \"$p\" || p=python3; "
@@ -312,7 +313,7 @@ enum err programs_prepare(const struct trace_header *header, char *command, stru
     return programs_unpack(program, is_c(program) ? ".c" : ".py", &path, info);
 }
 
-/* ---- twins ------------------------------------------------------------------------------ */
+/* ---- determinism checks ---- */
 
 bool programs_claim_determinism_check(uint64_t seed) {
     return determinism_check.by_seed ? seed == determinism_check.seed
@@ -327,6 +328,6 @@ void programs_set_determinism_seed(uint64_t seed) {
 void programs_end_determinism_check(uint64_t seed) {
     if (!determinism_check.by_seed || seed != determinism_check.seed)
         return;
-    determinism_check.done = true; /* first, so that no other run takes itself for the first */
+    determinism_check.done = true; /* set first, so that no other run claims the check */
     determinism_check.by_seed = false;
 }

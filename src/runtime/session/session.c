@@ -1,8 +1,9 @@
-/* One whole run.  The engine produces events, the monitor numbers and judges them, and players
- * answer with the scenario's commands.
+/* Drives one run.  The engine produces events, the monitor numbers and checks them, and runners
+ * submit the scenario's commands.
  *
- * One player plays the scenario.  Each expectation that is judged in the background has another, in
- * self->expect.  Judged events wait in self->pending until session_next() hands them out. */
+ * One runner executes the scenario, and each background expectation has its own in self->expect.
+ * Checked events wait in self->pending until session_next() returns them.
+ */
 #include "runtime/session/session.h"
 
 #include <errno.h>
@@ -50,8 +51,8 @@ static void check_trace(struct session *self) {
                              "cannot write the trace: %s", strerror(failure));
 }
 
-/* The monitor's sink: writes a judged event to the trace, queues it for session_next(), and passes
- * it to self->to. */
+/* The monitor's sink: writes a checked event to the trace, queues it for session_next(), and passes
+ * it to self->observer. */
 static void on_event(struct event_sink *sink, const struct event *event) {
     struct session *self = (struct session *)sink; /* its first member */
     if (self->trace.file != NULL) {
@@ -68,7 +69,7 @@ static void on_event(struct event_sink *sink, const struct event *event) {
         self->observer->put(self->observer, event);
 }
 
-/* Notes what a command that is carried out now means for the end of the run. */
+/* Updates the state that determines the end of the run, for a command that was just executed. */
 static void record_command(struct session *self, const struct command *command) {
     if (command_disturbs(command))
         self->last_fault_us = self->now_us;
@@ -95,7 +96,7 @@ static inline void check_event(struct session *self, const struct event *event) 
         observation_event(&self->observation, &self->monitor.state, event);
 }
 
-/* Like check_event(); the players see the state before and after. */
+/* Calls check_event(), and lets the runners see the state before and after. */
 static void process_event(struct session *self, const struct event *event) {
     runner_on_time(&self->runner, event->t_us);
     for (int i = 0; i < self->expect_count; i++)
@@ -108,12 +109,12 @@ static void process_event(struct session *self, const struct event *event) {
         runner_on_event(&self->expect[i].runner, event);
 }
 
-/* ---- playing a scenario ----------------------------------------------------------------- */
+/* ---- running a scenario ---- */
 
-/* Starts the main player on this scenario, or on none if it is NULL.  The monitor learns which
- * violations and exits the scenario expects. */
+/* Starts the main runner on `scenario`, which may be NULL, and registers the expected violations
+ * and exits with the monitor. */
 static void start_scenario(struct session *self, const struct scenario *scenario) {
-    /* With no lines, the player is done at once. */
+    /* A runner without lines finishes immediately. */
     runner_start(&self->runner, NULL, 0, &self->monitor.state, self->now_us);
     if (scenario == NULL)
         return;
@@ -125,7 +126,7 @@ static void start_scenario(struct session *self, const struct scenario *scenario
     self->monitor.may_exit = set_union(self->monitor.may_exit, scenario_expected_exits(scenario));
 }
 
-/* Makes an EXPECT event of a player's result, and feeds it into the run. */
+/* Emits a runner's result as an EXPECT event. */
 static void report_expectation(struct session *self, const struct runner_action *result) {
     struct event event;
     make_event(&event, self->now_us, EVENT_EXPECT, NODE_NONE);
@@ -134,7 +135,7 @@ static void report_expectation(struct session *self, const struct runner_action 
     event.scenario_line = result->line;
     memcpy(event.statement, result->text, sizeof event.statement);
 
-    /* Only in real time can a busy machine be to blame. */
+    /* A busy machine can explain a failure only in real time. */
     if (!result->is_met && self->header.engine == ENGINE_THREADS) {
         event.span_from_us = result->interval.from_us;
         event.span_until_us = result->interval.until_us;
@@ -144,8 +145,8 @@ static void report_expectation(struct session *self, const struct runner_action 
     process_event(self, &event);
 }
 
-/* Gives a copy of this `expect` line a background player, which starts now.  Returns that
- * player, or NULL if all slots are in use. */
+/* Starts a background runner for a copy of an `expect` line.  Returns the runner, or NULL if all
+ * slots are in use. */
 static struct runner *open_expect(struct session *self, const struct scenario_line *line) {
     int slot = 0;
     while (slot < self->expect_count && self->expect[slot].runner.count > 0)
@@ -158,30 +159,29 @@ static struct runner *open_expect(struct session *self, const struct scenario_li
     struct session_expect *expect = &self->expect[slot];
     expect->line = *line;
 
-    /* Its time becomes "+0", so that it is due at once. */
+    /* Set its time to "+0", so that it is due immediately. */
     expect->line.is_relative = true;
     expect->line.time = (struct duration){ .amount = 0 };
     runner_start(&expect->runner, &expect->line, 1, &self->monitor.state, self->now_us);
 
-    /* Otherwise it would ask for yet another player for the same line. */
+    /* Otherwise it would request another runner for the same line. */
     expect->runner.in_background = true;
 
-    /* In a line of the scenario, `others` and the like mean what they mean in the lines around it.
-     */
+    /* In a scenario line, selectors such as `others` resolve as in the surrounding lines. */
     if (line->line > 0)
         expect->runner.watch.anchor = self->runner.watch.anchor;
     return &expect->runner;
 }
 
-/* Does what the player asks for now, until it waits or has a result.  Lowers *until_us to when
- * it must be asked again.  Returns false if it has played all its lines. */
+/* Executes the runner's actions until it waits or has a result.  Lowers *until_us to the time of
+ * its next action.  Returns false if it has finished. */
 static bool advance_runner(struct session *self, struct runner *runner, int64_t *until_us) {
     struct runner_action action;
     for (;;) {
         runner_next(runner, self->now_us, &action);
         if (action.kind == RUNNER_SUBMIT)
             engine_submit(&self->engine, action.command, action.command_count);
-        /* Go on after a submission, and after a line has got its background player. */
+        /* Continue after a submission, and after starting a background runner. */
         else if (action.kind != RUNNER_BACKGROUND || open_expect(self, action.background) == NULL)
             break;
     }
@@ -204,16 +204,16 @@ static bool advance_runner(struct session *self, struct runner *runner, int64_t 
     }
 
     report_expectation(self, &action);
-    /* Ask the player again before time moves on. */
+    /* Call the runner again before time advances. */
     *until_us = self->now_us;
     return true;
 }
 
-/* ---- giving up -------------------------------------------------------------------------- */
+/* ---- timeouts ---- */
 
-/* May the run give up in the line that is being played?  A limit that the user has written is
- * honoured.  A built-in scenario counts in P, which for slow nodes makes half an hour; its
- * `within` is kept only if it is short, and has yet to decide whether the run fails. */
+/* Returns true if the wait timeout applies to the current line.  A limit written by the user is
+ * always honored.  Built-in scenarios count in P, which can be half an hour for slow nodes, so
+ * their `within` is honored only if it is short and the run has not failed yet. */
 static bool line_may_time_out(const struct session *self) {
     const bool is_built_in = self->scenario != NULL && self->scenario->is_built_in;
     switch (runner_wait_limit(&self->runner)) {
@@ -230,7 +230,8 @@ static bool line_may_time_out(const struct session *self) {
     UNREACHABLE();
 }
 
-/* Does a run whose scenario is over still need a leader, for a result or because it settles? */
+/* Returns true if a run whose scenario has ended still needs a leader, for a pending result or
+ * because of waits_for_leader. */
 static bool end_needs_leader(const struct session *self) {
     const struct state *state = &self->monitor.state;
     const struct pending_work unfinished = session_pending_work(self);
@@ -250,7 +251,7 @@ static int64_t leader_deadline_us(const struct session *self) {
     if (!end_needs_leader(self))
         return TIME_NEVER;
 
-    /* Leaders that come and go must not keep the run going. */
+    /* Flapping leaders must not extend the run indefinitely. */
     const int64_t last_us = session_pending_work(self).needs_leader
                                 ? monitor_pending_until_us(&self->monitor, self->scenario_end_us)
                                 : self->scenario_end_us + timeout_us;
@@ -270,7 +271,7 @@ int64_t session_end_us(const struct session *self) {
                : monitor_pending_until_us(&self->monitor, self->scenario_end_us);
 }
 
-/* Drops the rest of the scenario, and says why in a note, which the verdict repeats. */
+/* Abandons the rest of the scenario, and records the reason in a note for the verdict. */
 static void time_out(struct session *self) {
     struct command note = { .kind = COMMAND_NOTE, .note_kind = NOTE_GAVE_UP };
     struct text text = text_init(note.note, sizeof note.note);
@@ -279,7 +280,7 @@ static void time_out(struct session *self) {
     engine_submit(&self->engine, &note, 1);
     self->has_timed_out = true;
 
-    /* What was to hold for longer has neither held nor failed. */
+    /* Pending expectations stay undecided. */
     self->expect_count = 0;
 }
 
@@ -313,11 +314,11 @@ static void submit_last_commands(struct session *self) {
         submit_subject_command(self, unfinished.last_command, SET_EMPTY);
 }
 
-/* Ends a run whose scenario is over, one step for each call: the subject gets its last
- * command, the monitor decides what is open, endless expectations are reported, and the engine
- * stops.  Returns until when the engine may run before the next call. */
+/* Performs one step of ending a run whose scenario has ended: submit the subject's last command,
+ * let the monitor decide pending properties, report unbounded expectations, and stop the engine.
+ * Returns the time until which the engine may run before the next call. */
 static int64_t wind_down(struct session *self) {
-    /* On the first call, note when the scenario was over. */
+    /* On the first call, record when the scenario ended. */
     if (self->scenario_end_us == TIME_NEVER) {
         self->scenario_end_us = self->now_us;
         self->monitor.verdict.ended_early =
@@ -336,14 +337,14 @@ static int64_t wind_down(struct session *self) {
     if (session_deadline_us(self) != TIME_NEVER)
         return session_deadline_us(self);
 
-    /* The run must go on until this time to decide what was open at scenario_end_us, such as two
-     * nodes that had just begun to lead. */
+    /* Continue until everything pending at scenario_end_us is decided, such as two nodes that had
+     * just started to lead. */
     const int64_t undecided_until_us =
         monitor_pending_until_us(&self->monitor, self->scenario_end_us);
     if (self->now_us <= undecided_until_us)
         return undecided_until_us + 1;
 
-    /* What had to hold to the end has held. */
+    /* Expectations that had to hold until the end have passed. */
     for (int i = 0; i < self->expect_count; i++) {
         struct runner *expect = &self->expect[i].runner;
         struct runner_action result;
@@ -361,26 +362,26 @@ static int64_t wind_down(struct session *self) {
     return TIME_NEVER;
 }
 
-/* Runs all players, and winds the run down once they are done, self->min_duration_us is over and
- * the last fault has been observed.  Returns until when the engine may run. */
+/* Advances all runners, and winds the run down once they have finished, the minimum duration has
+ * passed and the last fault has been observed.  Returns the time until which the engine may run. */
 static int64_t advance_scenario(struct session *self) {
     const struct state *state = &self->monitor.state;
     int64_t until_us = TIME_NEVER;
 
     if (!self->interactive && !state_is_ready(state) &&
         state->violation_counts[PROPERTY_NODE_PROTOCOL] > 0)
-        session_end(self); /* a node has failed (N1), so the cluster will never be ready */
+        session_end(self); /* a node has failed, so the cluster will never be ready */
     if (self->engine.stopped)
         return TIME_NEVER;
 
     if (self->has_timed_out)
         return wind_down(self);
 
-    /* A player with a reader waits for Enter between the pages of a lesson. */
+    /* An interactive runner waits for Enter between the pages of a lesson. */
     self->runner.is_interactive = self->interactive;
     bool is_running = advance_runner(self, &self->runner, &until_us);
 
-    /* Stop at the first result, so that it is handed out before any other player acts. */
+    /* Stop at the first result, so that it is returned before another runner acts. */
     for (int i = 0; i < self->expect_count && self->pending_count == 0; i++) {
         struct runner *expect = &self->expect[i].runner;
         if (!advance_runner(self, expect, &until_us)) {
@@ -388,14 +389,13 @@ static int64_t advance_scenario(struct session *self) {
             expect->index = 0;
         }
 
-        /* The run goes on while a result is to be handed out, or an expectation with an end is
-         * open. */
+        /* The run continues while a result is queued or a bounded expectation is pending. */
         is_running |=
             self->pending_count > 0 ||
             (expect->count > 0 && !condition_is_endless(&expect->lines->statement.condition));
     }
 
-    /* What nodes still carry out belongs to the scenario. */
+    /* Commands that nodes are still executing belong to the scenario. */
     if (!is_running && !self->recorded)
         is_running = !set_is_empty(session_pending_work(self).busy);
 
@@ -434,8 +434,8 @@ bool session_expect(struct session *self, const struct statement *statement,
     if (expect == NULL)
         return err_describe(info, false, "too many expectations are open: wait for one of them");
 
-    /* Asked by hand, it is about the whole run: outages count from time 0, and the longest so far
-     * is taken over.  Then the monitor learns which violations and exits are asked for. */
+    /* An interactive expectation covers the whole run: outages count from time 0, including the
+     * longest so far.  Then register its expected violations and exits with the monitor. */
     condition_reset_outages(&expect->watch, 0);
     expect->watch.outage = self->monitor.state.availability.longest_outage;
     self->monitor.expected_violations |= condition_expected_violations(&statement->condition);
@@ -503,7 +503,7 @@ void session_count_unreached(struct session *self) {
 
     int count = runner_pending_expectations(&self->runner);
 
-    /* When a person ends a run whose scenario is over, what had to hold to the end has held. */
+    /* If the user ends a run after its scenario, the unbounded expectations have passed. */
     const bool has_scenario_ended = self->interactive && count == 0;
     for (int i = 0; i < self->expect_count; i++) {
         const struct session_expect *expect = &self->expect[i];
@@ -514,8 +514,8 @@ void session_count_unreached(struct session *self) {
     *unreached = (uint64_t)count;
 }
 
-/* Ends the session after the engine's last answer, END or FAILED, and returns that answer.  The
- * verdict is written; an error sets its exit code only if nothing else has. */
+/* Ends the session after ENGINE_END or ENGINE_FAILED, writes the verdict, and returns `status`.  An
+ * error sets the exit code only if nothing else has. */
 static enum engine_status finish(struct session *self, enum engine_status status) {
     struct trace_verdict *verdict = &self->monitor.verdict;
     self->ended = true;
@@ -536,7 +536,7 @@ static enum engine_status finish(struct session *self, enum engine_status status
     return status;
 }
 
-/* Keeps the words about the current wait fresh, for the line on stderr that tells of a long one. */
+/* Updates the progress line on stderr that describes a long wait. */
 static void update_progress(struct session *self) {
     struct session_wait wait;
     if (self->interactive || self->engine.cluster == NULL ||
@@ -550,7 +550,7 @@ static void update_progress(struct session *self) {
     if (!waits)
         return;
 
-    /* That line speaks of real time, which differs from the cluster's with --speed. */
+    /* The progress line shows real time, which differs from cluster time with --speed. */
     const int64_t permille = self->engine.permille != 0 ? self->engine.permille : 1000;
     const int64_t span_us = time_max(wait.until_us, wait.since_us) - wait.since_us;
     const int64_t limit_us = wait.until_us == TIME_NEVER ? TIME_NEVER : span_us / permille * 1000;
@@ -572,7 +572,7 @@ enum engine_status session_next(struct session *self, enum engine_wait wait, str
         if (!self->interactive && !self->defers_signals && signals_pending() != 0)
             session_end_by_signal(self, signals_pending());
 
-        /* A missed deadline is told when it passes, even if nothing else happens then. */
+        /* Report a missed deadline when it passes, even if no event occurs then. */
         const int64_t due_us =
             self->recorded ? TIME_NEVER : monitor_check_deadlines(&self->monitor, self->now_us);
         if (self->pending_count > 0)
@@ -596,8 +596,8 @@ enum engine_status session_next(struct session *self, enum engine_wait wait, str
         case ENGINE_TIME:
             self->now_us = time_max(self->now_us, until_us);
 
-            /* The caller's limit is reported.  That of a player or of the monitor only means that
-             * it must be asked again. */
+            /* Report only the caller's limit.  That of a runner or the monitor just means that it
+             * must be called again. */
             if (until_us < scenario_until_us)
                 return ENGINE_TIME;
             break;
@@ -617,7 +617,7 @@ enum engine_status session_next(struct session *self, enum engine_wait wait, str
 
     *out = self->pending[self->pending_next++];
 
-    /* No line must say that we still wait for an expectation whose result has been told. */
+    /* Do not show a wait for an expectation that has just been decided. */
     if (out->kind == EVENT_EXPECT && !self->ended) {
         self->waiting_updated_ns = 0;
         update_progress(self);
@@ -639,7 +639,8 @@ static void on_streamed(struct event_sink *sink, const struct event *event) {
     stream->after->put(stream->after, event);
 }
 
-/* Is it a simulation in which advance_scenario() has nothing to do before min_duration_us? */
+/* Returns true for a simulation in which advance_scenario() has nothing to do before
+ * min_duration_us. */
 static bool can_stream(const struct session *self) {
     return self->engine.sim != NULL && !self->engine.paced && self->err == ERR_NONE &&
            self->runner.count == 0 && self->expect_count == 0 && !self->header.subject->has_startup;

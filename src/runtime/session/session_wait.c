@@ -1,7 +1,6 @@
-/* Puts into words what a session waits for.  In the order of a run, that is the start of its nodes,
- * the current line of its scenario, the effect of the last fault, the time of --time, and at its
- * end the last command and the properties that are still open.  The kind of node adds what only it
- * knows, such as which node is still starting. */
+/* Describes a session's current wait.  In order, a run waits for its nodes to start, the current
+ * scenario line, the effect of the last fault, --time, and finally the last command and the
+ * undecided properties.  The node kind adds details, such as which node is still starting. */
 #include "runtime/session/session_wait.h"
 
 #include "core/base/node.h"
@@ -56,7 +55,7 @@ int64_t session_command_deadline_us(const struct session *self) {
 
 static void describe_unstable(const struct session *self, struct text *out) {
     const struct node_set leaders = state_leaders(&self->monitor.state, self->now_us);
-    /* It is rounded down, or the sentence would claim more than was seen. */
+    /* Round down, so as not to claim more than was observed. */
     const int64_t waited_us = self->now_us - session_unstable_since_us(self);
     const struct short_text waited =
         waited_us < US_PER_S ? short_time(waited_us)
@@ -72,7 +71,7 @@ static void describe_unstable(const struct session *self, struct text *out) {
                   short_names(leaders).data);
 }
 
-/* Describes the wait at the end of a run, when its scenario is over. */
+/* Describes the wait after the scenario has ended. */
 static void describe_end(const struct session *self, struct session_wait *out,
                          struct text *description) {
     const struct state *state = &self->monitor.state;

@@ -1,6 +1,4 @@
-/* Loads scenarios, and turns settings into the header of a run, which is all that describes it.
- *
- * `overrides` is the settings of the command line, which override a scenario's. */
+/* Loads scenarios, and turns settings into a run's header, which fully describes the run. */
 #include "runtime/session/setup.h"
 
 #include <errno.h>
@@ -102,12 +100,12 @@ int diagnostics_print(const struct diagnostics *self) {
 
 /* ---- loading a scenario ----------------------------------------------------------------- */
 
-/* Do the settings run nothing but the built-in election or a program of the gallery?  A file is
- * untrusted: it may not choose a command, an argument or another subject. */
+/* Returns true if the settings run only the built-in election or an example program.  A scenario
+ * file is untrusted, and may not choose a command, an argument or another subject. */
 static bool runs_only_builtins(const struct settings *settings) {
     const struct builtin *program = example_program_find(settings->programs.command);
 
-    /* Among these are shell commands. */
+    /* These settings include shell commands. */
     if ((settings->specified & settings_command_line_only()) != 0)
         return false;
     if (!settings_have_command(settings))
@@ -115,9 +113,8 @@ static bool runs_only_builtins(const struct settings *settings) {
     return program != NULL && text_equal(program->name, settings->programs.command);
 }
 
-/* Adds an error if the scenario's `program` or `beside` line would run anything that a file may
- * not choose.  `beside` has the settings or the program of a second run; its line is 0 if there
- * is none. */
+/* Adds an error if the scenario's `program` or `beside` line would run anything that a file may not
+ * choose. */
 static void check_only_builtins(const struct scenario *scenario, struct diagnostics *diagnostics) {
     struct settings second;
     struct statement_error error;
@@ -143,7 +140,7 @@ static void *allocate(size_t bytes, struct diagnostics *diagnostics) {
     return memory;
 }
 
-/* Returns what else of ours the text is, or NULL. */
+/* Returns a description of the text if it is a trace or JSON results, otherwise NULL. */
 static const char *find_other_kind(const char *bytes, size_t length) {
     struct text start = text_local(32);
     text_add_n(&start, bytes, length);
@@ -246,7 +243,7 @@ int setup_read(const char *path, char *out, size_t bytes, size_t *length) {
     return error == ENOENT || error == EISDIR || error == ENOTDIR ? EXIT_USAGE : EXIT_ENVIRONMENT;
 }
 
-/* Adds the error that errno has for this path, with the name that may have been meant. */
+/* Adds a read error for `path` from errno, and suggests a similar built-in name. */
 static void add_read_error(const char *path, int code, struct diagnostics *diagnostics) {
     const char *reason = strerror(errno);
 
@@ -312,9 +309,9 @@ struct scenario *setup_load_inline(const char *lines, struct diagnostics *diagno
 
 /* ---- the header ------------------------------------------------------------------------- */
 
-/* Adds an error for each inequality between the timers that does not hold; the election's
- * guarantees rest on them.  With `unsafe` they are only warnings.  An example is that a lease
- * must end before the votes that it rests on.  `unsafe` is --set unsafe. */
+/* Adds an error for each violated timer inequality, such as that a lease must end before the votes
+ * that it rests on.  The election's guarantees depend on them.  With --set unsafe they are only
+ * warnings. */
 static void check_timers(const struct timers *timers, const struct settings *settings,
                          struct diagnostics *diagnostics) {
     /* Blame the first line that sets a timer; 0, the command line, comes before all.  The
@@ -342,9 +339,8 @@ static void check_timers(const struct timers *timers, const struct settings *set
                         "these timers are refused; change them, or allow them with --set unsafe");
 }
 
-/* Warns of each `drift` command beyond drift_ppm, the bound that the timers allow for.  Such
- * clocks can lead to two leases at once (property S2), so there is no warning if the scenario
- * expects that. */
+/* Warns of each `drift` command beyond drift_ppm, the bound that the timers allow for.  Such clocks
+ * can cause two concurrent leases, so there is no warning if the scenario expects that. */
 static void warn_of_drift(const struct scenario *scenario, const struct subject *subject,
                           uint32_t drift_ppm, struct diagnostics *diagnostics) {
     if ((scenario_expected_violations(scenario, subject) >> PROPERTY_SINGLE_LEADER & 1u) != 0)
@@ -388,7 +384,7 @@ static const char *usage_of(const struct subject *subject) {
     return usage != NULL ? usage : subject->name;
 }
 
-/* Names all subjects that take an option, of which `first` is the first in their list. */
+/* Lists all subjects that accept an option, starting at `first`. */
 static void describe_owners(const struct subject *const *first, enum setting option,
                             const char *word, struct err_info *info) {
     struct text text = text_init(info->text, sizeof info->text);
@@ -400,12 +396,12 @@ static void describe_owners(const struct subject *const *first, enum setting opt
     }
 }
 
-/* Says why this subject, whose nodes run `command`, does not take a setting.  `word` is its name as
- * the user wrote it. */
+/* Describes why `subject`, whose nodes run `command`, does not accept a setting.  `word` is the
+ * setting as the user wrote it. */
 static void describe_rejection(const struct subject *subject, const char *command,
                                enum setting option, const char *word, struct err_info *info) {
-    /* The list of subjects goes from the general to the special.  The message names the more
-     * special one of this subject and the first that takes the option. */
+    /* Subjects are ordered from general to specific.  The message names the more specific of this
+     * subject and the first that accepts the option. */
     const struct subject *const *owner = subjects_all();
     bool owner_is_later = false;
     for (; owner[1] != NULL && !accepts_setting(*owner, option); owner++)
@@ -422,7 +418,8 @@ static void describe_rejection(const struct subject *subject, const char *comman
         describe_owners(owner, option, word, info);
 }
 
-/* Does the subject take all these options?  If not, *why is about the first that it does not. */
+/* Returns true if the subject accepts all options.  Otherwise *info describes the first rejected
+ * one. */
 static bool accepts_options(const struct subject *subject, const char *command,
                             const struct settings *options, struct err_info *info) {
     const uint64_t unsupported = options->specified & ~settings_supported_by(subject);
@@ -435,7 +432,7 @@ static bool accepts_options(const struct subject *subject, const char *command,
     return false;
 }
 
-/* The built-in election promises a leader only with a quorum and with safe timers. */
+/* The built-in election guarantees a leader only with a quorum and safe timers. */
 static bool accepts_recover(const struct trace_header *run, const struct settings *settings,
                             struct err_info *info) {
     if (!settings_have(settings, SETTING_RECOVER) || !run->subject->has_known_rules ||
@@ -453,9 +450,9 @@ bool setup_check_limits(const struct settings *limits, const struct trace_header
            accepts_recover(run, limits, info);
 }
 
-/* Reports a setting of the scenario that the subject does not take.  It is an error if the run
- * would check something else without it.  One that only tunes another subject gets a warning, so
- * that a scenario can serve several; the built-in scenarios are written for that. */
+/* Reports a scenario setting that the subject does not accept.  It is an error if ignoring it would
+ * change what is checked.  One that only tunes another subject gets a warning, so that a scenario
+ * can serve several subjects, as the built-in ones do. */
 static void report_unsupported(const struct run_draft *draft, const struct subject *subject,
                                enum setting setting) {
     const struct setting_info *row = setting_row(setting);
@@ -473,7 +470,7 @@ static void report_unsupported(const struct run_draft *draft, const struct subje
                         text_temp("skipped: %s", info.text));
 }
 
-/* Forgets the settings that are for other subjects. */
+/* Removes the settings that are for other subjects. */
 static void drop_unsupported(struct run_draft *draft, const struct subject *subject) {
     struct settings *all = &draft->settings;
     for (enum setting i = 0; i < SETTINGS_MAX; i++) {
@@ -557,7 +554,7 @@ static void fill_header(const struct run_draft *draft, const struct subject *sub
     out->elect.timers = timers_derive(all->nodes, all->quorum, &all->timers);
 }
 
-/* Checks that the scenario, the machine and the timers suit the run. */
+/* Checks that the scenario, the machine and the timers are valid for the run. */
 static void check_run(const struct run_draft *draft, const struct trace_header *run) {
     const struct subject *subject = run->subject;
     const struct scenario *scenario = draft->scenario;

@@ -1,4 +1,4 @@
-/* The table of the built-in election. */
+/* The subject definition of the built-in election. */
 #include "runtime/session/subject_builtin.h"
 
 #include <stdlib.h>
@@ -31,7 +31,7 @@ static const struct subject_session session = {
     .simulate = simulate,
 };
 
-/* Its links cannot hold messages, so long delays bring what was true before. */
+/* Its links cannot hold messages, so long delays are used to deliver stale ones. */
 static const struct fault_template faults[] = {
     { "pause-before-write", "pause {target} before-write", "resume all", .family = FAMILY_PAUSE,
       .turn_weight = { 2, 6 } },

@@ -1,4 +1,4 @@
-/* The table of a program that speaks the node protocol. */
+/* The subject definition of programs that implement the node protocol. */
 #include "runtime/session/subject_program.h"
 
 #include "core/base/error.h"

@@ -1,4 +1,4 @@
-/* Chooses the subject of a run, and refuses what it does not have. */
+/* Selects the subject of a run, and rejects features that it does not support. */
 #include "runtime/session/subject_session.h"
 
 #include <stddef.h>

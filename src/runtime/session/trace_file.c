@@ -13,10 +13,10 @@
 #include "core/trace/jsonl.h"
 #include "runtime/io/output.h"
 
-/* Writes a line and flushes it, so that a reader of a pipe sees it at once.  On failure it keeps
- * errno in self->failure, and gives the file up. */
+/* Writes and flushes a line, so that the reader of a pipe sees it immediately.  On failure, stores
+ * errno and stops writing. */
 static void write_line(struct trace_file *self, const struct text *line) {
-    /* A line that was `cut` did not fit into TRACE_LINE_BYTES, which is enough for every record. */
+    /* TRACE_LINE_BYTES is enough for every record. */
     ENSURE(!line->truncated);
     if (fwrite(line->data, 1, line->length, self->file) == line->length &&
         fputc('\n', self->file) != EOF && fflush(self->file) == 0)

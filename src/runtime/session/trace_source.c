@@ -1,5 +1,4 @@
-/* Reads the events of a past run.  A trace has one record of JSON on each line: a header, the
- * events, and a verdict. */
+/* Reads a trace, which has one JSON record per line: a header, the events, and a verdict. */
 #include "runtime/session/trace_source.h"
 
 #include <inttypes.h>
@@ -14,8 +13,8 @@
 #include "runtime/io/file_type.h"
 #include "runtime/threads/cluster.h"
 
-/* Parses the next line that is not empty into *out; ENGINE_EVENT stands for a record of any
- * kind.  A last line that is torn counts as ENGINE_END, with *err set. */
+/* Parses the next non-empty line into *out, and returns ENGINE_EVENT for any kind of record.  A
+ * truncated last line gives ENGINE_END, with *err set. */
 static enum engine_status next_record(struct trace_source *self, struct trace_line *out,
                                       enum err *err, struct err_info *info) {
     for (;;) {
@@ -47,11 +46,11 @@ static enum engine_status next_record(struct trace_source *self, struct trace_li
         if (*err == ERR_NONE)
             return ENGINE_EVENT;
 
-        /* Put the file and line into the message.  The line is torn if it has no newline and the
-         * parser ran out of text: `column`, from 1, is where the JSON is broken. */
+        /* Add the file and line to the message.  The line is truncated if it has no newline and the
+         * error's `column` is past its end. */
         (void)lines_error(&self->lines, column, info->text, info);
 
-        /* A torn line after the verdict is no sign of a run that was cut short, but an error. */
+        /* A truncated line after the verdict is an error, not a sign of an interrupted run. */
         return !has_newline && (size_t)column > bytes && !self->has_verdict ? ENGINE_END
                                                                             : ENGINE_FAILED;
     }
@@ -62,7 +61,7 @@ static enum engine_status next_record(struct trace_source *self, struct trace_li
 static enum err read_header(struct trace_source *self, struct err_info *info) {
     struct trace_line record;
     enum err err = ERR_NONE;
-    self->header.elect.nodes = NODES_MAX; /* until the header tells, any node's name is valid */
+    self->header.elect.nodes = NODES_MAX; /* until the header is read, any node name is valid */
     if (next_record(self, &record, &err, info) != ENGINE_EVENT) {
         if (err != ERR_NONE)
             return err;
@@ -108,7 +107,7 @@ enum err trace_source_open(struct trace_source *self, const char *path, struct e
     return err;
 }
 
-/* May this record follow those before it?  If not, *why gives the reason. */
+/* Returns true if `record` may follow the previous records.  Otherwise sets *info. */
 static bool is_in_order(const struct trace_source *self, const struct trace_line *record,
                         struct err_info *info) {
     const struct event *event = &record->event;

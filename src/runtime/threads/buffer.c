@@ -1,4 +1,4 @@
-/* A queue of bytes that grows. */
+/* A growable byte queue. */
 #include "runtime/threads/buffer.h"
 
 #include <stdlib.h>
@@ -44,7 +44,7 @@ bool buffer_pop_event(struct buffer *self, int64_t until_us, struct event *out) 
     if (buffer_bytes(self) == 0)
         return false;
 
-    /* Such a queue holds only whole events, in the order of time, so `begin` is aligned for one. */
+    /* The queue holds only whole events, so `begin` is suitably aligned. */
     const struct event *first = (const void *)(self->data + self->begin);
     if (first->t_us > until_us)
         return false;

@@ -1,6 +1,6 @@
-/* A cluster in real time: its lock, its threads, its clock and its queue of events.  The owner is
- * the one thread that submits commands and takes the events.  Times in _ns are real time, and those
- * in _us cluster time. */
+/* A cluster in real time: its lock, threads, clock and event queue.  The owner is the one thread
+ * that submits commands and reads the events.  Times in _ns are real time, and those in _us cluster
+ * time. */
 #include "runtime/threads/cluster.h"
 
 #include <errno.h>
@@ -27,7 +27,7 @@
 
 /* A signal that comes just before the poll is noticed this much later. */
 #define WAIT_NS_MAX (250 * NS_PER_MS)
-/* A channel and a wake pipe for each node, the housekeeper's wake pipe, and the bell. */
+/* A channel and a wake pipe for each node, and the wake pipes of the housekeeper and the owner. */
 enum { FDS_MAX = 4 * NODES_MAX + 4 };
 
 enum err cluster_no_memory(struct err_info *info) {
@@ -81,7 +81,7 @@ void cluster_request_owner(struct cluster *self) {
     cluster_wake_owner(self);
 }
 
-/* The ring's sink: queues an event for the owner.  Without memory for it the cluster is broken. */
+/* The network's sink: queues an event for the owner.  An allocation failure breaks the cluster. */
 static void queue_event(struct event_sink *sink, const struct event *event) {
     struct cluster *self = (struct cluster *)sink; /* its first member */
     self->broken = self->broken || !buffer_add(&self->queue, event, sizeof *event);
@@ -97,8 +97,7 @@ bool cluster_begin_step(struct cluster *self) {
 
     self->network->now_us = pacer_read(&self->pacer, sys_now_ns());
     self->step_events = 0;
-    /* If the process was suspended, the pacer has left that time out; this emits an event for
-     * it. */
+    /* Emits an event if the pacer skipped time for which the process was suspended. */
     pacer_report_gap(&self->pacer, self->network->now_us, &self->sink);
     return true;
 }
@@ -119,8 +118,8 @@ void task_watch(struct task *self, int fd, short events) {
     self->fds[self->fd_count++] = (struct pollfd){ .fd = fd, .events = events };
 }
 
-/* The main function of a task's thread: makes a step and sleeps, until the task is told to quit
- * or the cluster stops. */
+/* The main function of a task's thread: runs a step and sleeps, until the task must quit or the
+ * cluster stops. */
 static void *run_task(void *argument) {
     struct task *self = argument;
 #ifdef __linux__
@@ -136,7 +135,7 @@ static void *run_task(void *argument) {
         if (quit)
             break;
 
-        /* There is more to do at once, and no descriptor of its own to ask about: save the call. */
+        /* Skip the poll() if more work is due and only the wake pipe is watched. */
         if (timeout_ns == 0 && self->fd_count == 1)
             continue;
 
@@ -151,7 +150,7 @@ enum err task_start(struct task *self, int64_t (*work)(struct task *), const cha
                     struct err_info *info) {
     REQUIRE(!self->running);
 
-    /* The pipe that wakes it is made once, and kept for later lives. */
+    /* The wake pipe is created once, and reused after a restart. */
     if (self->wake[0] < 0 && !sys_pipe(self->wake))
         return cluster_no_descriptor(info, name);
 
@@ -190,7 +189,7 @@ static void end_step_and_wake_all(struct cluster *self) {
 }
 
 void cluster_pause(struct cluster *self, bool paused) {
-    /* Only the owner writes `paused` and `has_started`, so it needs no lock for them here. */
+    /* Only the owner writes `paused` and `has_started`, so no lock is needed here. */
     self->paused = paused;
     if (!self->has_started || !cluster_begin_step(self))
         return;
@@ -247,9 +246,8 @@ void cluster_note_own_clocks(struct cluster *self, const char *name, struct node
 
 /* ---- commands ----------------------------------------------------------------------- */
 
-/* Carries out commands in their order, as many as possible in one step.  A step ends with each
- * KILL or REVIVE, because these wait for threads or processes, which must be done without the
- * lock. */
+/* Executes commands in order, as many as possible in one step.  Each KILL or REVIVE ends the step,
+ * because it waits for threads or processes, which must be done without the lock. */
 static void run_commands(struct cluster *self, const struct command *commands, int count) {
     struct network *network = self->network;
     for (int done = 0; done < count && cluster_begin_step(self);) {
@@ -262,7 +260,7 @@ static void run_commands(struct cluster *self, const struct command *commands, i
             const struct node_set own_clock_nodes =
                 command.kind == COMMAND_DRIFT ? own_clocks(self, command.nodes) : SET_EMPTY;
             command.nodes = set_minus(command.nodes, own_clock_nodes);
-            /* Leave out a `drift` of which no node is left. */
+            /* Skip a `drift` that has no nodes left. */
             if (set_is_empty(own_clock_nodes) || !set_is_empty(command.nodes))
                 network_command(network, &command);
 
@@ -296,7 +294,7 @@ void cluster_notify_idle(struct cluster *self) {
 
 /* ---- events ------------------------------------------------------------------------- */
 
-/* Answers cluster_request_owner().  The lock is held before and after, but not meanwhile. */
+/* Handles cluster_request_owner().  Called with the lock held, which it releases temporarily. */
 static void serve_nodes(struct cluster *self) {
     self->is_owner_needed = false;
     unlock(self);
@@ -311,16 +309,15 @@ static void serve_nodes(struct cluster *self) {
 
 enum engine_status cluster_next_event(struct cluster *self, int64_t until_us, struct event *out) {
     if (!self->has_started && !self->stopping) {
-        /* Empty the bell before asking, so that a ring from now on ends the owner's next wait. */
+        /* Drain the pipe before checking, so that a later wakeup ends the owner's next wait. */
         drain(self->owner_wake[0]);
         if (!self->network->kind->begin(self->network))
             return ENGINE_IDLE;
         cluster_start_clock(self);
     }
 
-    /* The queue is in the order of time, so a first event after until_us shows that this time
-     * has come.  Events are queued only under the lock, so none can slip in before `idle` is
-     * set. */
+    /* The queue is in time order, so a first event after until_us shows that until_us was reached.
+     * Events are queued only under the lock, so none can arrive before `idle` is set. */
     enum engine_status status = ENGINE_TIME;
     lock(self);
     if (self->is_owner_needed)
@@ -340,7 +337,7 @@ enum engine_status cluster_next_event(struct cluster *self, int64_t until_us, st
 
     unlock(self);
 
-    /* An end that nobody asked for, and that names no failure, means that memory ran out. */
+    /* An unrequested end without a recorded failure means that memory ran out. */
     if (status == ENGINE_END && !self->stopping) {
         self->network->info = self->failure_info;
         self->network->err =
@@ -360,7 +357,7 @@ bool cluster_wait(struct cluster *self, int64_t until_us) {
     return sys_poll(&(struct pollfd){ .fd = self->owner_wake[0], .events = POLLIN }, 1, timeout_ns);
 }
 
-/* ---- beginning and end -------------------------------------------------------------- */
+/* ---- startup and shutdown ---- */
 
 enum err cluster_init(struct cluster *self, struct network *network, struct err_info *info) {
     ENSURE(pthread_mutex_init(&self->lock, NULL) == 0);
@@ -369,7 +366,7 @@ enum err cluster_init(struct cluster *self, struct network *network, struct err_
     self->idle = true;
     self->sink.put = queue_event;
     network->sink = &self->sink;
-    /* All tasks begin alike: no thread, and no pipe to wake them. */
+    /* All tasks start without a thread or a wake pipe. */
     self->housekeeper = (struct task){ .cluster = self, .wake = { -1, -1 } };
     for (uint8_t i = 0; i < NODES_MAX; i++)
         self->node[i] = self->housekeeper;
@@ -382,8 +379,7 @@ enum err cluster_monitor_load(struct cluster *self, struct err_info *info) {
 }
 
 void cluster_start_clock(struct cluster *self) {
-    /* Nothing is ever taken from `early_commands`, so its commands fill the bytes from 0 to `end`.
-     */
+    /* Nothing is ever removed from early_commands, so it starts at offset 0. */
     run_commands(self, (const void *)self->early_commands.data,
                  (int)(self->early_commands.end / sizeof(struct command)));
     lock(self);
@@ -396,7 +392,7 @@ void cluster_stop(struct cluster *self) {
     if (self->stopping)
         return;
 
-    /* Its last reading needs a step. */
+    /* The load monitor's final reading needs a step. */
     load_monitor_close(self->load_monitor);
     self->load_monitor = NULL;
 
@@ -408,7 +404,7 @@ void cluster_stop(struct cluster *self) {
         task_join(&self->node[i]);
 
     task_join(&self->housekeeper);
-    /* Wake an owner that waits, so that it finds the end. */
+    /* Wake a waiting owner, so that it sees the end. */
     cluster_wake_owner(self);
 }
 

@@ -1,16 +1,17 @@
-/* Measures the waiting for a core.
+/* Measures the time spent waiting for a CPU.
  *
- * Linux sums up for each thread how long it was ready to run and did not (`schedstat`).  A thread
- * that is stopped or sleeps is not ready.  A reading visits our process and all its descendants:
- * nodes and all that runs beside them.  A process that has begun since the last reading counts
- * with all its waiting; one that has also ended since then is missed, and cannot have waited long.
+ * Linux accounts the time for which each thread was runnable but not running (`schedstat`).  A
+ * reading visits the root process and all its descendants.  A process started since the last
+ * reading counts with all its waiting; one that has also exited is missed, but cannot have waited
+ * long.
  *
- * Our processes also wait for each other, whenever more of them wake than there are cores.  That is
- * part of what a cluster costs on this machine, so waiting counts only while the machine is
- * "crowded": others take a good part of our cores, a hypervisor or a quota withholds them, or our
- * own processes have starved each other for seconds.
+ * The measured processes also wait for each other whenever more of them wake than there are cores.
+ * That is a normal cost of the cluster, so waiting counts only under contention: other processes
+ * use a large share of the cores, a hypervisor or a quota withholds them, or the measured processes
+ * have starved each other for seconds.
  *
- * Where the kernel does not tell, the lateness of our own timer stands for everybody's waiting. */
+ * Without `schedstat`, the lateness of a timer is used instead.
+ */
 #include "runtime/threads/cpu_meter.h"
 
 #include <dirent.h>
@@ -27,24 +28,23 @@
 #include "runtime/threads/sys.h"
 #include "runtime/threads/thread_files.h"
 
-#define STARVED_NS (2 * NS_PER_S)      /* longer than the burst in which nodes start */
-#define BACKLOG_NS NS_PER_S            /* cores that are full for so long do not catch up */
-#define TIMER_SLACK_NS (5 * NS_PER_MS) /* a timer is this late on a quiet machine, too */
-#define SUSPENDED_NS (2 * NS_PER_S)    /* a timer that is later than this was stopped */
-#define INTERVAL_MIN_NS                                                                            \
-    (50 * NS_PER_MS) /* CPU time comes in ticks, which say nothing of less time */
+#define STARVED_NS (2 * NS_PER_S)        /* longer than the burst in which nodes start */
+#define BACKLOG_NS NS_PER_S              /* saturation for this long means a growing backlog */
+#define TIMER_SLACK_NS (5 * NS_PER_MS)   /* normal timer lateness on an idle machine */
+#define SUSPENDED_NS (2 * NS_PER_S)      /* greater lateness means that the process was suspended */
+#define INTERVAL_MIN_NS (50 * NS_PER_MS) /* CPU ticks are too coarse for shorter intervals */
 enum {
-    CONTENDED_PERCENT = 35, /* of our cores, taken by others */
-    SATURATED_PERCENT = 95, /* taken by everybody, where others are expected */
-    WITHHELD_PERCENT = 25,  /* of the time, by a hypervisor or a quota */
+    CONTENDED_PERCENT = 35, /* share of the cores used by other processes */
+    SATURATED_PERCENT = 95, /* total share, if neighbours are expected */
+    WITHHELD_PERCENT = 25,  /* share of the time lost to a hypervisor or a quota */
     DEPTH_MAX = 64,         /* of the tree of processes */
 };
 
 static bool expects_neighbours; /* set before any thread starts */
 
-/* What the `stat` of a process says. */
+/* Fields of /proc/PID/stat. */
 struct process_stat {
-    int64_t cpu_ns; /* with that of the children which it has reaped */
+    int64_t cpu_ns; /* including reaped children */
     int64_t resident_bytes;
     size_t threads;
 };
@@ -52,23 +52,23 @@ struct process_stat {
 struct metered_thread {
     struct thread_files files;
     struct process_stat process;
-    int64_t ran_ns, waited_ns; /* as the kernel has summed them up */
-    int64_t unaccounted_ns;    /* of a wait that lasts: counted here, but not yet by the kernel */
-    bool is_runnable;          /* it was seen to be ready, and has not run since */
+    int64_t ran_ns, waited_ns; /* the kernel's totals */
+    int64_t unaccounted_ns;    /* ongoing wait, counted here but not yet by the kernel */
+    bool is_runnable;          /* was seen runnable, and has not run since */
     bool has_run;              /* between the last two readings */
-    bool is_parent;            /* it had children at the last look */
+    bool is_parent;            /* had children at the last reading */
 };
 
-/* What one reading finds. */
+/* The result of one reading. */
 struct reading {
     struct cpu_totals totals;
-    int64_t elapsed_ns; /* since the last one */
-    int64_t ran_ns;     /* the CPU time of the threads that it has found, in that time */
-    int64_t waited_ns;  /* all that can have held up a message on its way: see read_process() */
-    int64_t longest_ns; /* the longest that any one thread waited */
+    int64_t elapsed_ns; /* since the previous reading */
+    int64_t ran_ns;     /* CPU time of the threads found, in that interval */
+    int64_t waited_ns;  /* waits that can have delayed a message; see read_process() */
+    int64_t longest_ns; /* longest wait of a single thread */
 };
 
-/* ---- the files of the kernel ---- */
+/* ---- kernel files ---- */
 
 /* Returns the number that follows `key` in a text, or 0. */
 static int64_t number_after(const char *text, const char *key) {
@@ -76,7 +76,7 @@ static int64_t number_after(const char *text, const char *key) {
     return at != NULL ? strtoll(at + strlen(key), NULL, 10) : 0;
 }
 
-/* Returns the sum of `count` numbers of a line, after `skipped` of its words. */
+/* Returns the sum of `count` numeric fields of a line, after skipping `skipped` fields. */
 static int64_t sum_of_fields(const char *line, int skipped, int count) {
     int64_t sum = 0;
     for (int i = 0; i < skipped + count; i++) {
@@ -89,7 +89,7 @@ static int64_t sum_of_fields(const char *line, int skipped, int count) {
     return sum;
 }
 
-/* The same for ticks of the kernel's accounts, as nanoseconds. */
+/* Like sum_of_fields(), converting clock ticks to nanoseconds. */
 static int64_t sum_of_ticks_ns(const char *line, int skipped, int count) {
     return sum_of_fields(line, skipped, count) * (NS_PER_S / sysconf(_SC_CLK_TCK));
 }
@@ -103,7 +103,7 @@ static const char *stat_fields(const char *stat) {
 /* Adds up the lines of /proc/stat for the cores that we may use. */
 static void read_cores(struct cpu_totals *out) {
 #ifdef __linux__
-    enum { USER = 1, INTERRUPTS = 6, STOLEN = 8 }; /* the places of words in a line */
+    enum { USER = 1, INTERRUPTS = 6, STOLEN = 8 }; /* field indexes */
     char line[256];
     cpu_set_t affinity;
     FILE *file =
@@ -127,7 +127,7 @@ static void read_cores(struct cpu_totals *out) {
 #endif
 }
 
-/* Returns for how long a quota has held the cgroup back.  Its two versions differ in the unit. */
+/* Returns how long the cgroup has been throttled.  cgroup v1 and v2 use different units. */
 static int64_t read_throttled_ns(const char *path) {
     char stat[1024];
     if (path[0] == '\0' || !sys_read_file(path, stat, sizeof stat))
@@ -135,8 +135,8 @@ static int64_t read_throttled_ns(const char *path) {
     return number_after(stat, "throttled_time ") + 1000 * number_after(stat, "throttled_usec ");
 }
 
-/* Looks for a quota in the cgroup that follows `key` in the list of ours, and in those above it,
- * up to `root`.  A container sees only some of them. */
+/* Looks for a CPU quota in the cgroup that follows `key` in `list` (/proc/self/cgroup), and in its
+ * ancestors up to `root`.  A container sees only some of them. */
 static void find_quota(struct cpu_meter *self, const char *list, const char *key,
                        const char *root) {
     const char *group = strstr(list, key);
@@ -172,7 +172,7 @@ static size_t thread_count(const struct buffer *threads) {
     return buffer_bytes(threads) / sizeof(struct metered_thread);
 }
 
-/* The pointer holds until a thread is added. */
+/* The pointer is valid until a thread is added. */
 static struct metered_thread *thread_at(const struct buffer *threads, size_t index) {
     return (struct metered_thread *)(void *)threads->data + index;
 }
@@ -184,7 +184,7 @@ static void clear_threads(struct buffer *threads) {
     threads->end = 0;
 }
 
-/* Returns where the threads of a process begin in a sorted list, or would. */
+/* Returns the index of a process's first thread in a sorted list, or its insertion point. */
 static size_t find_process(const struct buffer *threads, long process) {
     size_t low = 0, high = thread_count(threads);
     while (low < high) {
@@ -198,20 +198,21 @@ static size_t find_process(const struct buffer *threads, long process) {
     return low;
 }
 
-/* What a reading finds in one process. */
+/* The result of a reading for one process. */
 struct visit {
     long process;
-    size_t first;               /* its threads are those of the meter from this index on */
-    bool has_changed;           /* one of them has run, or ended */
-    int64_t ran_ns;             /* their CPU time since the last reading */
-    int64_t sum_ns, longest_ns; /* of their waits */
+    size_t first;               /* index of its first thread in the meter */
+    bool has_changed;           /* a thread has run or exited */
+    int64_t ran_ns;             /* CPU time since the last reading */
+    int64_t sum_ns, longest_ns; /* of the threads' waits */
 };
 
-/* Adds how long a thread has waited since it was as in `before`, and remembers it for the next
- * reading.  It takes over the thread's files.
+/* Adds a thread's waiting time since `before` to *out, and stores the thread for the next reading.
+ * Takes ownership of its files.
  *
- * The kernel adds a wait to its sum when the wait is over.  A thread that was ready at the last
- * reading and has not run since has waited all that time. */
+ * The kernel accounts a wait only when it ends, so a thread that was runnable at the last reading
+ * and has not run since has waited for the whole interval.
+ */
 static void read_thread(struct cpu_meter *self, struct metered_thread *before, int64_t elapsed_ns,
                         struct visit *out) {
     struct metered_thread now = { .files = before->files, .is_parent = before->is_parent };
@@ -232,7 +233,7 @@ static void read_thread(struct cpu_meter *self, struct metered_thread *before, i
                           stat_fields(text)[0] == 'R';
     }
 
-    /* Without memory it is left out, or the next reading would take all its past for new. */
+    /* Without memory, omit the thread, or the next reading would count all its past as new. */
     if (!exists || !buffer_add(&self->threads, &now, sizeof now)) {
         thread_files_close(&now.files);
         out->has_changed = true;
@@ -245,7 +246,7 @@ static void read_thread(struct cpu_meter *self, struct metered_thread *before, i
     out->longest_ns = time_max(out->longest_ns, waited_ns);
 }
 
-/* Lists the threads of a process, and reads those that the visit lacks so far. */
+/* Reads the threads of a process that are not in the visit yet. */
 static void read_new_threads(struct cpu_meter *self, int64_t elapsed_ns, struct visit *out) {
     char path[40];
     snprintf(path, sizeof path, "/proc/%ld/task", out->process);
@@ -253,7 +254,8 @@ static void read_new_threads(struct cpu_meter *self, int64_t elapsed_ns, struct 
     if (folder == NULL)
         return;
 
-    /* Open files pay for our many descendants.  Meters of other processes are seldom read. */
+    /* Caching descriptors pays off for this process's many descendants.  Other meters are seldom
+     * read. */
     const bool keeps_open = self->process == getpid() && out->process != self->process;
     const size_t known = thread_count(&self->threads) - out->first;
     for (const struct dirent *entry; (entry = readdir(folder)) != NULL;) {
@@ -270,7 +272,7 @@ static void read_new_threads(struct cpu_meter *self, int64_t elapsed_ns, struct 
 
 /* Returns zeroes if the thread's process is gone. */
 static struct process_stat read_process_stat(struct metered_thread *thread) {
-    enum { CPU_TIMES = 11, THREADS = 17, RESIDENT_PAGES = 21 }; /* places after the state */
+    enum { CPU_TIMES = 11, THREADS = 17, RESIDENT_PAGES = 21 }; /* field indexes after the state */
     char stat[512];
     (void)thread_files_read(&thread->files, THREAD_PROCESS_STAT, stat, sizeof stat);
 
@@ -282,8 +284,8 @@ static struct process_stat read_process_stat(struct metered_thread *thread) {
     };
 }
 
-/* Reads all threads of a process, and returns its `stat`.  That cannot have changed unless one of
- * them has run, and it tells whether there are new ones to look for. */
+/* Reads all threads of a process, and returns its `stat`, which is reread only if a thread has run.
+ * Its thread count reveals new threads. */
 static struct process_stat read_threads(struct cpu_meter *self, int64_t elapsed_ns,
                                         struct visit *out) {
     const size_t from = find_process(&self->previous_threads, out->process),
@@ -308,7 +310,7 @@ static struct process_stat read_threads(struct cpu_meter *self, int64_t elapsed_
     return stat;
 }
 
-/* A process that gets another parent during a reading may be come upon twice. */
+/* A process that is reparented during a reading may be found twice. */
 static bool was_visited(const struct cpu_meter *self, long process) {
     for (size_t i = 0; i < thread_count(&self->threads); i++) {
         if (thread_at(&self->threads, i)->files.process == process)
@@ -320,8 +322,8 @@ static bool was_visited(const struct cpu_meter *self, long process) {
 
 static void read_process(struct cpu_meter *self, long process, int depth, struct reading *out);
 
-/* Reads the processes that a thread has started.  One that had none and has not run has none now,
- * unless it is the main thread, which inherits those of others. */
+/* Reads the child processes of a thread.  A thread that had none and has not run still has none,
+ * unless it is the main thread, which inherits those of other threads. */
 static void read_children(struct cpu_meter *self, struct metered_thread *thread, int depth,
                           struct reading *out) {
     const bool is_main = thread->files.thread == thread->files.process;
@@ -331,7 +333,7 @@ static void read_children(struct cpu_meter *self, struct metered_thread *thread,
     char list[2048], *at = list;
     thread->is_parent = thread_files_read(&thread->files, THREAD_CHILDREN, list, sizeof list);
 
-    /* Each is followed by a blank, which the last of a list that is too long may lack. */
+    /* Each pid is followed by a blank; one without it was truncated. */
     for (long child; (child = strtol(at, &at, 10)) > 0 && *at == ' ';) {
         if (!was_visited(self, child))
             read_process(self, child, depth + 1, out);
@@ -346,8 +348,8 @@ static void read_process(struct cpu_meter *self, long process, int depth, struct
     out->totals.resident_bytes += stat.resident_bytes;
     out->ran_ns += visit.ran_ns;
 
-    /* Waits add up on the way from node to node.  The threads of one server mostly wait side by
-     * side, but our own are nodes themselves. */
+    /* Waits add up as a message passes from node to node.  The threads of one server mostly wait in
+     * parallel, but the threads of this process are nodes themselves. */
     out->waited_ns += depth == 0 && process == getpid() ? visit.sum_ns : visit.longest_ns;
     out->longest_ns = time_max(out->longest_ns, visit.longest_ns);
 
@@ -377,20 +379,21 @@ static struct reading read_all(struct cpu_meter *self) {
     return reading;
 }
 
-/* ---- what counts ---- */
+/* ---- contention ---- */
 
 /* Returns how long each core, on average, was withheld by a hypervisor since the last reading. */
 static int64_t stolen_ns(const struct cpu_meter *self, const struct cpu_totals *now) {
     return now->cores > 0 ? (now->stolen_ns - self->totals.stolen_ns) / now->cores : 0;
 }
 
-/* Has anybody but us made the cores scarce since the last reading?  If that is unknown, yes. */
+/* Returns true if something else has competed for the cores since the last reading, or if that is
+ * unknown. */
 static bool is_contended(const struct cpu_meter *self, const struct reading *reading) {
     const struct cpu_totals *before = &self->totals, *now = &reading->totals;
     if (now->cores == 0)
         return true;
 
-    /* The total of our processes falls when a member is killed, and then says nothing. */
+    /* The total falls when a member is killed, and is then meaningless. */
     if (reading->elapsed_ns < INTERVAL_MIN_NS || now->tree_cpu_ns < before->tree_cpu_ns)
         return self->was_contended;
 
@@ -401,7 +404,8 @@ static bool is_contended(const struct cpu_meter *self, const struct reading *rea
            100 * withheld_ns >= WITHHELD_PERCENT * reading->elapsed_ns;
 }
 
-/* Has hardly a core been idle since the last reading, or has our quota been used up? */
+/* Returns true if the cores were nearly saturated since the last reading, or the quota was
+ * exhausted. */
 static bool is_saturated(const struct cpu_meter *self, const struct reading *reading) {
     const struct cpu_totals *before = &self->totals, *now = &reading->totals;
     const int64_t busy_ns = now->used_ns - before->used_ns + now->stolen_ns - before->stolen_ns;

@@ -1,8 +1,8 @@
-/* Reads the core meter a few times a second, and puts what it finds into the cluster's events.
+/* Reads the CPU meter a few times a second, and reports CPU waits as cluster events.
  *
- * A reading takes a millisecond or so, and is made without the cluster's lock.  A quiet machine
- * leaves no event.  Neither does a pause, in which nobody's time passes.  What happens while
- * programs start, before cluster time begins, is told at time 0. */
+ * A reading takes about a millisecond, and is made without the cluster's lock.  There are no events
+ * on an idle machine or during a pause.  Waits during startup are reported at time 0.
+ */
 #include "runtime/threads/load_monitor.h"
 
 #include <poll.h>
@@ -20,18 +20,18 @@
 #include "runtime/threads/sys.h"
 
 #define READ_EVERY_NS (200 * NS_PER_MS)
-#define TIMER_NS (20 * NS_PER_MS)  /* of the timer whose lateness is measured, if that must do */
-#define NOTABLE_NS (2 * NS_PER_MS) /* less waiting between two readings is not worth an event */
+#define TIMER_NS (20 * NS_PER_MS)  /* period of the fallback timer, whose lateness is measured */
+#define NOTABLE_NS (2 * NS_PER_MS) /* minimum wait per reading for an event */
 
 struct load_monitor {
     struct cluster *cluster;
     pthread_t thread;
-    int quit[2]; /* a pipe, readable when the thread is to end */
+    int quit[2]; /* a pipe that becomes readable to stop the thread */
     struct cpu_meter meter;
     int64_t read_us; /* the cluster time of the last reading */
 };
 
-/* Sleeps until the next reading is due.  Returns false if it is to be the last. */
+/* Sleeps until the next reading is due.  Returns false if the thread must stop after it. */
 static bool sleep_until_due(struct load_monitor *self) {
     const int64_t sleep_ns = self->meter.has_schedstat ? READ_EVERY_NS : TIMER_NS;
     struct pollfd quit = { .fd = self->quit[0], .events = POLLIN };
@@ -47,7 +47,7 @@ static bool sleep_until_due(struct load_monitor *self) {
     return quit.revents == 0;
 }
 
-/* Takes a reading, and emits an event if there was waiting to speak of. */
+/* Takes a reading, and emits an event if the wait was significant. */
 static void report_waiting(struct load_monitor *self) {
     struct cluster *cluster = self->cluster;
     const int64_t waited_ns = cpu_meter_read(&self->meter);

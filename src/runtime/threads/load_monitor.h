@@ -1,4 +1,4 @@
-/* A thread beside a cluster that notices a busy machine, and says so with BUSY events. */
+/* A thread that detects an overloaded machine and emits BUSY events into a cluster. */
 #pragma once
 
 #include "core/base/error.h"
@@ -6,10 +6,10 @@
 struct cluster;
 struct load_monitor;
 
-/* Starts to watch, and sets *out, which the caller owns.
- * Errors: ERR_NO_MEMORY, ERR_NO_FD, ERR_NO_THREAD. */
+/* Starts the thread and sets *out, which the caller owns.  Errors: ERR_NO_MEMORY, ERR_NO_FD,
+ * ERR_NO_THREAD. */
 enum err load_monitor_open(struct cluster *cluster, struct load_monitor **out,
                            struct err_info *info);
-/* Reports the waiting up to now, if the cluster still makes steps, and frees the watch.  Call it
- * without the cluster's lock.  NULL is allowed. */
+/* Emits a final reading unless the cluster has stopped, and frees the monitor.  Call without the
+ * cluster's lock.  `self` may be NULL. */
 void load_monitor_close(struct load_monitor *self);

@@ -1,10 +1,10 @@
 /* The built-in election in real time: a thread for each node, and a pipe for each receiver.
  *
- * A node sends by writing a frame, a message with the time at which it is due, into the
- * receiver's pipe.  The receiver's thread sorts the frames into its inbox, sleeps until a frame
- * or one of its timers is due, and hands that to the ring, which runs the election and the
- * faults of the links.  A kill really ends the thread, and a revival starts a new one; the pipe
- * stays open meanwhile.  One more thread, the housekeeper, does what belongs to no live node.
+ * A node sends by writing a frame, a message with the time at which it is due, into the receiver's
+ * pipe.  The receiver's thread sorts the frames into its inbox, sleeps until a frame or one of its
+ * timers is due, and passes that to the network, which runs the election and the link faults.  A
+ * kill really ends the thread, and a revival starts a new one; the pipe stays open meanwhile.  One
+ * more thread, the housekeeper, does the work that belongs to no live node.
  *
  * All threads work in steps under the one lock of the cluster (threads/cluster.h), and sleep
  * without it.
@@ -40,14 +40,15 @@ enum {
 };
 _Static_assert(sizeof(struct frame) <= 512, "POSIX guarantees whole writes only up to 512 bytes");
 
-/* The way to one node. */
+/* The input channel of one node. */
 struct channel {
-    int pipe[2];                   /* of struct frame; any thread writes, and none ever blocks */
-    int first, end;                /* inbox[first, end) is in use */
+    int pipe[2];    /* carries struct frame; any thread may write, without blocking */
+    int first, end; /* inbox[first, end) is in use */
     struct frame inbox[INBOX_MAX]; /* read from the pipe; sorted by due time, then by id */
 };
 
-/* The whole cluster.  `base` comes first, so that a pointer to it is a pointer to this, too. */
+/* The whole cluster.  `base` must be first, so that a cluster pointer can be cast to this
+ * struct. */
 struct threads {
     struct cluster base;
     struct node_kind kind;
@@ -56,14 +57,14 @@ struct threads {
     struct channel channel[NODES_MAX];
 };
 
-/* Returns the cluster of which this ring is a member. */
 static struct threads *threads_of(struct network *network) {
     return (struct threads *)((char *)network - offsetof(struct threads, network));
 }
 
 /* ---- channels ----------------------------------------------------------------------- */
 
-/* The ring's transport: writes a frame into its receiver's pipe.  Returns false if that is full. */
+/* The network's transport: writes a frame into its receiver's pipe.  Returns false if the pipe is
+ * full. */
 static bool send_frame(struct network *network, const struct frame *frame) {
     const int fd = threads_of(network)->channel[frame->to].pipe[1];
     return write(fd, frame, sizeof *frame) == sizeof *frame;
@@ -76,7 +77,7 @@ static bool inbox_insert(struct channel *self, const struct frame *frame) {
         if (self->first == 0)
             return false;
 
-        /* Move the frames to the front, into the space of those that were taken. */
+        /* Compact the inbox. */
         self->end -= self->first;
         memmove(self->inbox, self->inbox + self->first, (size_t)self->end * sizeof *frame);
         self->first = 0;
@@ -97,7 +98,7 @@ static bool inbox_insert(struct channel *self, const struct frame *frame) {
     return true;
 }
 
-/* Moves all frames from a node's pipe to its inbox; those that find it full are dropped. */
+/* Moves all frames from a node's pipe to its inbox, dropping those that do not fit. */
 static void read_pipe(struct threads *self, uint8_t node) {
     struct channel *channel = &self->channel[node];
     struct frame frames[READ_FRAMES];
@@ -121,9 +122,9 @@ static int64_t next_frame_us(const struct channel *self) {
 
 /* ---- threads ------------------------------------------------------------------------ */
 
-/* One step of a node's thread: handles the one input that was due first, a frame or a timer.
- * Returns how long to sleep in nanoseconds: 0 after an input, for more may be due, and -1 to
- * sleep until it is woken. */
+/* Runs one step of a node's thread, which handles the earliest due frame or timer.  Returns how
+ * long to sleep in nanoseconds: 0 after an input, since more may be due, and -1 to sleep until
+ * woken. */
 static int64_t node_work(struct task *task) {
     struct threads *self = (struct threads *)task->cluster;
     struct network *network = &self->network;
@@ -161,10 +162,10 @@ static int64_t node_work(struct task *task) {
     return 0;
 }
 
-/* One step of the housekeeper: changes the membership, lets the leader's writes reach the shared
- * resource, and drops the frames for dead nodes.  Returns how long to sleep in nanoseconds.
- * Unless time is paused that is at most TICK_NS, because the pacer takes a long gap between two
- * readings of the clock for a suspended process. */
+/* Runs one step of the housekeeper: updates the membership, delivers the leader's writes to the
+ * shared resource, and drops the frames for nodes that are down.  Returns how long to sleep in
+ * nanoseconds.  Unless time is paused that is at most TICK_NS, because the pacer treats a long gap
+ * between clock readings as a suspension. */
 static int64_t housekeeper_work(struct task *task) {
     struct threads *self = (struct threads *)task->cluster;
     const struct pacer *pacer = &self->base.pacer;
@@ -195,7 +196,7 @@ static int64_t housekeeper_work(struct task *task) {
     return wait_ns < 0 || wait_ns > TICK_NS ? TICK_NS : wait_ns;
 }
 
-/* ---- lives -------------------------------------------------------------------------- */
+/* ---- starting and killing nodes ---- */
 
 /* Starts a node's thread, and then the node.  The thread sleeps until the node is alive.  If the
  * cluster is stopping, the node stays dead, which is no error. */
@@ -211,16 +212,16 @@ static enum err start_node(struct threads *self, uint8_t node, struct err_info *
     return ERR_NONE;
 }
 
-/* Passes a command on to the election.  A kill first tells the node's thread to quit, so that
- * the node does nothing from the moment of the command on; end_node() completes the kill. */
+/* Forwards a command to the election.  A kill first asks the node's thread to quit, so that the
+ * node does nothing after the command; end_node() completes the kill. */
 static void on_command(struct network *network, uint8_t node, const struct command *command) {
     if (command_kills(command->kind))
         threads_of(network)->base.node[node].quit = true;
     elect_node_kind.command(network, node, command);
 }
 
-/* Waits for the thread of a killed node to end; only then does the node count as dead.  Frames
- * that are due by then are dropped, and later ones may reach its next life. */
+/* Joins the thread of a killed node, which only then counts as down.  Frames that are due by then
+ * are dropped; later ones may reach its next incarnation. */
 static void end_node(struct threads *self, uint8_t node) {
     struct channel *channel = &self->channel[node];
     task_join(&self->base.node[node]);
@@ -234,8 +235,8 @@ static void end_node(struct threads *self, uint8_t node) {
     cluster_end_step(&self->base);
 }
 
-/* Ends or starts the threads of the nodes that a KILL or REVIVE names.  It runs without the
- * lock, because it waits for threads.  An error is left in ring->err. */
+/* Ends or starts the threads of the nodes that a KILL or REVIVE names.  Runs without the lock,
+ * because it waits for threads.  Errors are stored in network->err. */
 static void kill_or_revive(struct network *network, const struct command *command) {
     struct threads *self = threads_of(network);
     for (uint8_t node = 0; node < network->config.nodes && network->err == ERR_NONE; node++) {
@@ -271,8 +272,7 @@ enum err threads_open(const struct trace_header *header, struct cluster **out,
         self->channel[node].pipe[1] = -1;
     }
 
-    /* The nodes are those of the built-in election, but their lives are threads and their links
-     * are pipes. */
+    /* The nodes of the built-in election, with threads for nodes and pipes for links. */
     rng_init(&self->rng, header->seed);
     self->kind = elect_node_kind;
     self->kind.command = on_command;

@@ -5,7 +5,7 @@
 #include "core/trace/header.h"
 #include "runtime/threads/cluster.h"
 
-/* The built-in election on threads.  All nodes have started when this returns.  On failure nothing
+/* Starts the built-in election on threads.  All nodes have started on return.  On failure, nothing
  * is left open and *out is NULL. */
 enum err threads_open(const struct trace_header *header, struct cluster **out,
                       struct err_info *info);

@@ -1,5 +1,5 @@
-/* Cluster time (_us) as a function of real time (_ns).  The pair of real_ns and cluster_us is
- * called the origin. */
+/* Cluster time (_us) as a linear function of real time (_ns), through the origin (real_ns,
+ * cluster_us). */
 #include "runtime/threads/pacer.h"
 
 #include "core/base/node.h"
@@ -36,8 +36,8 @@ static int64_t cluster_at(const struct pacer *self, int64_t real_ns) {
     return time_plus(self->cluster_us, (real_ns - self->real_ns) * self->permille / NS_PER_MS);
 }
 
-/* Changes to the speed `then`, as of the planned moment and not of when that is noticed.  If
- * that moment is before the origin, the speed changes at the origin. */
+/* Applies the scheduled speed change as of its scheduled time, or of the origin if that is
+ * later. */
 static void apply_change(struct pacer *self) {
     if (self->change_us > self->cluster_us) {
         self->real_ns = real_at(self, self->change_us);
@@ -70,8 +70,8 @@ int64_t pacer_read(struct pacer *self, int64_t real_ns) {
         self->limit_us = TIME_NEVER;
     }
 
-    /* Move the origin to now: a paused pacer answers with cluster_us, and a distant origin would
-     * make the product in cluster_at() large. */
+    /* Move the origin to now: a paused pacer returns cluster_us, and a distant origin would make
+     * the product in cluster_at() large. */
     if (self->paused || real_ns - self->real_ns > REBASE_NS) {
         self->cluster_us = now_us;
         self->real_ns = real_ns;
@@ -128,7 +128,7 @@ int64_t pacer_wait_ns(const struct pacer *self, int64_t cluster_us, int64_t real
     if (self->paused || cluster_us == TIME_NEVER || cluster_us > self->limit_us)
         return -1;
 
-    /* Work on a copy, which takes the planned change of speed if that comes before the target. */
+    /* Work on a copy, and apply the scheduled speed change if it precedes the target. */
     struct pacer copy = *self;
     if (copy.change_us <= cluster_at(&copy, real_ns))
         apply_change(&copy);

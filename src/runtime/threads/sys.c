@@ -20,7 +20,7 @@
 /* A run can need over 128 KiB.  ThreadSanitizer keeps some 800 KiB of its own on each stack. */
 enum { STACK_BYTES = 2 * 1024 * 1024 };
 
-/* How far clock_advance() has moved the clock, and whether nothing else moves it. */
+/* The total added by clock_advance(), and whether the clock is otherwise stopped. */
 static _Atomic int64_t advanced_ns;
 static _Atomic bool is_manual;
 
@@ -91,7 +91,7 @@ bool sys_poll(struct pollfd *fds, unsigned count, int64_t timeout_ns) {
     const struct timespec timeout = { timeout_ns / NS_PER_S, timeout_ns % NS_PER_S };
     if (ppoll(fds, count, timeout_ns < 0 ? NULL : &timeout, NULL) >= 0)
         return true;
-#else /* rounded up: a wait that ends early would be made again and again */
+#else /* round up, or an early wakeup would cause a busy loop */
     const int64_t ms = time_min((timeout_ns + NS_PER_MS - 1) / NS_PER_MS, INT32_MAX);
     if (poll(fds, count, timeout_ns < 0 ? -1 : (int)ms) >= 0)
         return true;

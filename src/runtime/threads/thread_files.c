@@ -1,4 +1,4 @@
-/* A file in /proc is made anew whenever it is read from its beginning. */
+/* Reads a thread's /proc files, which the kernel regenerates on each read from offset 0. */
 #include "runtime/threads/thread_files.h"
 
 #include <fcntl.h>
@@ -8,7 +8,7 @@
 
 #include "runtime/threads/sys.h"
 
-enum { RESERVED_FDS = 512 }; /* these are left for everything else */
+enum { RESERVED_FDS = 512 }; /* left free for other uses */
 
 struct thread_files thread_files_init(long process, long thread, bool keeps_open) {
     struct thread_files files = { .process = process, .thread = thread, .keeps_open = keeps_open };
@@ -34,7 +34,7 @@ static int open_file(const struct thread_files *self, enum thread_file which) {
     return open(path, O_RDONLY | O_CLOEXEC);
 }
 
-/* A new descriptor has the lowest free number, which so tells how many are in use. */
+/* A new descriptor has the lowest free number, which indicates how many are in use. */
 static bool can_cache(int fd) {
     struct rlimit limit;
     return getrlimit(RLIMIT_NOFILE, &limit) == 0 && (rlim_t)fd + RESERVED_FDS < limit.rlim_cur;

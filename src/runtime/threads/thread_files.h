@@ -1,5 +1,5 @@
-/* Reads the files in /proc about one thread, again and again.  Opening such a file costs several
- * times as much as reading it, so they can be kept open. */
+/* Repeatedly reads the /proc files of one thread.  Opening such a file costs several times as much
+ * as reading it, so the descriptors can be cached. */
 #pragma once
 
 #include <stdbool.h>
@@ -15,11 +15,11 @@ enum thread_file {
 
 struct thread_files {
     long process, thread;
-    bool keeps_open;           /* as far as descriptors are plentiful */
+    bool keeps_open;           /* cache descriptors while enough are free */
     int fd[THREAD_FILE_COUNT]; /* owned; -1: not open */
 };
 
-/* Opens nothing yet. */
+/* Returns a struct with no files open. */
 struct thread_files thread_files_init(long process, long thread, bool keeps_open);
 void thread_files_close(struct thread_files *self);
 

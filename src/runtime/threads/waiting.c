@@ -1,5 +1,5 @@
-/* All waits that have begun are in one table.  The line tells of the newest that has lasted, since
- * that is what the older ones wait for. */
+/* The progress line.  All active waits are in one table.  The line shows the newest long wait,
+ * since the older ones depend on it. */
 #include "runtime/threads/waiting.h"
 
 #include <errno.h>
@@ -17,23 +17,23 @@
 #include "runtime/threads/sys.h"
 
 #define REFRESH_NS (100 * NS_PER_MS)
-#define NOTICE_US (10 * US_PER_S)    /* a shorter wait is not worth a word */
-#define REDRAW_US (200 * US_PER_MS)  /* between two lines on a terminal, */
-#define LOG_EVERY_US (60 * US_PER_S) /* and elsewhere */
+#define NOTICE_US (10 * US_PER_S)    /* shorter waits are not shown */
+#define REDRAW_US (200 * US_PER_MS)  /* update interval on a terminal */
+#define LOG_EVERY_US (60 * US_PER_S) /* update interval in a log */
 #define ERASE_RIGHT "\033[K"
 #define ERASE_BELOW "\033[J" /* and to the right */
 #define CURSOR_UP "\033[A"
 
-enum { WAITS_MAX = 16 }; /* further ones are not told, but one of these is */
+enum { WAITS_MAX = 16 }; /* further waits are not tracked */
 enum { LINE_BYTES = 2 * WAITING_BYTES + 100, DEFAULT_COLUMNS = 80, DEFAULT_ROWS = 24 };
 
 struct wait_entry {
-    uint64_t number; /* in the order of their beginning; 0: the slot is free */
+    uint64_t number; /* sequence number; 0: the slot is free */
     int64_t since_us, limit_us;
     char description[WAITING_BYTES];
 };
 
-static atomic_bool is_drawn;   /* the terminal is ours from the cursor's line on */
+static atomic_bool is_drawn;   /* progress is on the terminal, from the cursor's line down */
 static atomic_bool must_yield; /* other output has begun since the line was last due */
 
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER; /* guards all that follows */
@@ -44,9 +44,8 @@ static bool is_on, is_terminal, has_thread, has_warned;
 static pthread_t thread;
 static int wake[2]; /* the thread's pipe */
 static int64_t notice_us = NOTICE_US;
-static int64_t every_us, due_us; /* of the line */
-static void (*redirect)(const char *description,
-                        bool is_urgent); /* instead of the thread, or NULL */
+static int64_t every_us, due_us; /* interval and time of the next update */
+static void (*redirect)(const char *description, bool is_urgent); /* replaces the thread, or NULL */
 
 static int64_t real_us(void) {
     return sys_real_ns() / 1000;
@@ -91,8 +90,8 @@ static struct terminal_extent terminal_size(void) {
     return (struct terminal_extent){ DEFAULT_ROWS, DEFAULT_COLUMNS };
 }
 
-/* Appends a line, cut to the width, and returns the number of rows that it adds below.  An error at
- * its end must not be cut off, so a line that is too long may continue after a "; ". */
+/* Appends a line truncated to the width, and returns the number of extra rows.  So as not to lose
+ * an error at its end, an overlong line may continue on a second row after a "; ". */
 static int add_fitted(const char *line, int columns, bool may_continue, struct text *out) {
     const char *end = line + text_fit(line, columns - 1);
     const char *rest = may_continue && *end != '\0' ? strstr(line, "; ") : NULL;
@@ -131,8 +130,8 @@ static int add_task_rows(struct terminal_extent size, struct text *out) {
     return rows;
 }
 
-/* Lines are cut so that none wraps.  The cursor returns to the first, from where all can be erased
- * even after a resize. */
+/* Draws the progress.  Lines are truncated so that none wraps, and the cursor returns to the first,
+ * so that all can be erased even after a resize. */
 static void draw(const char *message) {
     const struct terminal_extent size = terminal_size();
     struct text screen = text_local(LINE_BYTES + 2 * WAITING_TASKS_BYTES);
@@ -175,7 +174,7 @@ static const struct wait_entry *newest(int64_t before_us) {
     return found;
 }
 
-/* Shows the line if it is due, and if there is something to say. */
+/* Shows the line if it is due and not empty. */
 static void refresh(void) {
     const int64_t now_us = real_us();
     if (!is_on || redirect != NULL || now_us < due_us)

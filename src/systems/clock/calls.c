@@ -1,9 +1,9 @@
-/* The system calls that give the kernel a time of day, or get one from it.
+/* Intercepts the system calls that pass a wall-clock time to or from the kernel.
  *
- * A call with a deadline gets a converted copy of it, and its own pointer back when it ends.  A
- * wait that is interrupted starts again from its system call, and so is converted anew: that is how
- * a step ends it early or late, as it would on a real machine.  A call that reads the time has the
- * offset added to its result. */
+ * A call with a deadline gets a converted copy of it, and its pointer is restored on exit.  An
+ * interrupted wait restarts its system call and is converted again, so a clock step ends it early
+ * or late as on a real machine.  A call that reads the time has the offset added to its result.
+ */
 #include "systems/clock/calls.h"
 
 #include "core/base/macros.h"
@@ -31,11 +31,11 @@
 #include <linux/seccomp.h>
 
 #define NS_PER_SECOND INT64_C(1000000000)
-#define FAR_FUTURE_S INT64_C(7000000000) /* a later deadline means "never", in any time */
-#define VSYSCALL_AT                                                                                \
-    UINT64_C(0xffffffffff600000) /* calls from there have no end that we could see */
+#define FAR_FUTURE_S INT64_C(7000000000)         /* a later deadline means "never", in any time */
+#define VSYSCALL_AT UINT64_C(0xffffffffff600000) /* the exit of calls from there cannot be traced  \
+                                                  */
 
-/* Older headers lack these. */
+/* Not defined in older headers. */
 enum {
     CALL_PIDFD_OPEN = 434,
     CALL_PIDFD_GETFD = 438,
@@ -63,8 +63,8 @@ static const struct timed_call {
     enum call_kind kind;
     int time;            /* the argument that points to the time */
     int clock;           /* the argument that must be a wall clock, or NONE */
-    int flags;           /* the argument, or NONE, in which … */
-    uint32_t mask, bits; /* … these bits must have this value */
+    int flags;           /* the flags argument, or NONE */
+    uint32_t mask, bits; /* (flags & mask) must equal bits */
 } timed_calls[] = {
 #define FUTEX(op) SYS_futex, WAITS, 3, NONE, 1, ~(uint32_t)FUTEX_PRIVATE_FLAG, op
     { FUTEX(FUTEX_WAIT_BITSET | FUTEX_CLOCK_REALTIME) },
@@ -86,7 +86,8 @@ static const struct timed_call {
 
 /* ---- the filter ------------------------------------------------------------------------- */
 
-/* The filter tells the tracer this plus the row of timed_calls.  A program's own may say others. */
+/* The filter passes FIRST_ROW plus the row of timed_calls to the tracer.  A program's own filter
+ * may pass other values. */
 enum { FIRST_ROW = 0x7200 };
 enum { ROW_INSTRUCTIONS_MAX = 20 };
 
@@ -105,14 +106,14 @@ static void emit_load(struct filter *self, int argument, int half) {
          (uint32_t)offsetof(struct seccomp_data, args) + (uint32_t)(8 * argument + 4 * half));
 }
 
-/* Emits a comparison that must come out as `expected`.  emit_row() fills in where it goes if not.
- */
+/* Emits a comparison whose result must be `expected`.  emit_row() fills in the jump for the other
+ * case. */
 static void emit_test(struct filter *self, uint16_t comparison, uint32_t operand, bool expected) {
     self->code[self->length++] =
         (struct sock_filter){ BPF_JMP | BPF_K | comparison, !expected, expected, operand };
 }
 
-/* Emits the instructions that stop the call of this row, and otherwise go on behind their end. */
+/* Emits the instructions that stop the call of this row, and otherwise fall through. */
 static void emit_row(struct filter *self, uint32_t row) {
     const struct timed_call *call = &timed_calls[row];
     const int first = self->length;
@@ -169,13 +170,14 @@ static int64_t ns_of(struct timespec time) {
     return time.tv_sec * NS_PER_SECOND + time.tv_nsec;
 }
 
-/* Is it valid, and neither 0, which stops a timer, nor so late that it means "never"? */
+/* Returns true for a valid time other than 0, which disarms a timer, or one so late that it means
+ * "never". */
 static bool is_deadline(struct timespec time) {
     return time.tv_sec > 0 && time.tv_sec < FAR_FUTURE_S && time.tv_nsec >= 0 &&
            time.tv_nsec < NS_PER_SECOND;
 }
 
-/* Returns a deadline for the kernel.  One before 1970 becomes the earliest that it takes. */
+/* Returns a deadline for the kernel, clamped to just after 1970. */
 static struct timespec deadline_at(int64_t ns) {
     ns = time_max(ns, 1);
     return (struct timespec){ ns / NS_PER_SECOND, ns % NS_PER_SECOND };
@@ -183,7 +185,7 @@ static struct timespec deadline_at(int64_t ns) {
 
 /* ---- timers ----------------------------------------------------------------------------- */
 
-/* Returns the number behind `label` in a file of /proc, after the first `after`; or -1. */
+/* Returns the number after `label` in a /proc file, searching from the first `after`; or -1. */
 static long read_field(const struct clock_calls *self, const char *path, const char *after,
                        const char *label) {
     char text[1 << 16]; /* some hundred timers */
@@ -206,12 +208,12 @@ static bool is_wall_clock(long clock) {
     return clock >= 0 && clock <= WALL_CLOCK_LAST && (WALL_CLOCKS >> clock & 1) != 0;
 }
 
-/* Returns a field of what the kernel tells about a timerfd of ours, or -1. */
+/* Returns a field from the fdinfo of one of the tracer's timerfds, or -1. */
 static long timerfd_field(const struct clock_calls *self, int fd, const char *label) {
     return read_field(self, text_temp("self/fdinfo/%d", fd), "", label);
 }
 
-/* Returns a descriptor of our own for what a process has open, or -1. */
+/* Returns a duplicate of a traced process's descriptor, or -1. */
 static int copy_timer_fd(struct clock_timer timer) {
     int process = (int)syscall(CALL_PIDFD_OPEN, timer.process, 0);
     const int fd = process >= 0 ? (int)syscall(CALL_PIDFD_GETFD, process, timer.fd, 0) : -1;
@@ -221,13 +223,13 @@ static int copy_timer_fd(struct clock_timer timer) {
     return fd;
 }
 
-/* Finds out whether a timerfd counts the time of day, and then notes it for the next step.
- * False: errno. */
+/* Sets *is_wall if a timerfd uses a wall clock, and then tracks it for later steps.  On error,
+ * returns false and sets errno. */
 static bool track_timerfd(struct clock_calls *self, struct clock_timer timer, bool *is_wall) {
     const int fd = copy_timer_fd(timer);
     *is_wall = fd >= 0 && is_wall_clock(timerfd_field(self, fd, "clockid:"));
     if (fd < 0)
-        return errno == EBADF; /* the caller's mistake, of which the kernel will tell it */
+        return errno == EBADF; /* the kernel will report that to the caller */
 
     close(fd);
     int i = 0;
@@ -243,8 +245,8 @@ static bool track_timerfd(struct clock_calls *self, struct clock_timer timer, bo
     return i < CLOCK_TIMERS_MAX;
 }
 
-/* Finds out whether the deadline of a call that is about to begin is a time of day.  For a timer,
- * only the kernel knows.  False: errno. */
+/* Sets *out if the deadline of a starting call is a wall-clock time.  For timers, this must be
+ * queried from the kernel.  On error, returns false and sets errno. */
 static bool has_wall_deadline(struct clock_calls *self, const struct clock_task *task,
                               enum call_kind kind, int timer, bool *out) {
     *out = true;
@@ -258,8 +260,8 @@ static bool has_wall_deadline(struct clock_calls *self, const struct clock_task 
     return faccessat(self->proc, path.data, R_OK, 0) == 0;
 }
 
-/* Works out how a timerfd is to be set after a step, and returns the flags for that.  Returns 0 if
- * it does not run towards a time of day: the descriptor may be something else by now. */
+/* Computes the new setting of a timerfd after a step, and returns its flags.  Returns 0 if it has
+ * no wall-clock deadline, since the descriptor may have been reused. */
 static int plan_timerfd(const struct clock_calls *self, struct clock_timer timer, int64_t step_ns,
                         struct itimerspec *out) {
     int fd = copy_timer_fd(timer);
@@ -280,7 +282,7 @@ void clock_calls_move_timers(const struct clock_calls *self, int64_t step_ns) {
     int flags[CLOCK_TIMERS_MAX];
     const int count = self->timer_count;
 
-    /* All are looked at before any is set, since two descriptors may be the same timer. */
+    /* Read all timers before setting any, since two descriptors may be the same timer. */
     for (int i = 0; i < count; i++)
         flags[i] = plan_timerfd(self, self->timer[i], step_ns, &times[i]);
 
@@ -299,7 +301,7 @@ void clock_calls_remove_process(struct clock_calls *self, pid_t process) {
     }
 }
 
-/* ---- the beginning and the end of a call ------------------------------------------------ */
+/* ---- system call entry and exit ---- */
 
 static unsigned long long *argument_of(struct user_regs_struct *registers, int argument) {
     unsigned long long *const all[] = { &registers->rdi, &registers->rsi, &registers->rdx,
@@ -311,8 +313,8 @@ static bool reads_time(const struct timed_call *call) {
     return call->kind == READS_NS || call->kind == READS_US || call->kind == READS_SECONDS;
 }
 
-/* Points the call at a copy of its deadline in true time.  The caller's own may be shared with
- * other threads, so the copy goes onto its stack, where the frame of a signal would. */
+/* Points the call at a copy of its deadline in true time.  The original may be shared with other
+ * threads, so the copy goes on the caller's stack, where a signal frame would. */
 static bool convert_deadline(struct clock_calls *self, struct clock_task *task,
                              const struct timed_call *call, struct user_regs_struct *registers) {
     struct timespec times[2] = { { 0 } }; /* a timer's interval comes first */
@@ -356,7 +358,7 @@ bool clock_calls_begin(struct clock_calls *self, struct clock_task *task) {
     if (!reads_time(call))
         return convert_deadline(self, task, call, &registers);
 
-    /* On some machines the vDSO has to ask the kernel, and then our stub adds the offset. */
+    /* On some machines the vDSO makes a system call, and the stub then adds the offset itself. */
     if (!clock_vdso_contains(&self->vdso, task->addresses, registers.rip))
         task->call = call;
     return true;

@@ -1,8 +1,10 @@
-/* The system calls that give the kernel a time of day, or get one from it.
+/* Intercepts the system calls that pass a wall-clock time to or from the kernel.
  *
- * To move only what a process reads would invent faults: "until one second from now" would be an
- * hour away, or long past.  So a seccomp filter stops these calls for the tracer, which converts
- * between the node's time and the true one.  An offset is how far the node's clock is ahead. */
+ * Shifting only the times that a process reads would create false faults: "until one second from
+ * now" would be an hour away, or long past.  A seccomp filter therefore stops these calls for the
+ * tracer, which converts between the node's time and the true time.  An offset is how far the
+ * node's clock is ahead.
+ */
 #pragma once
 
 #include <stdbool.h>
@@ -15,40 +17,42 @@
 #if CAN_TRACE
 enum { CLOCK_TIMERS_MAX = 1024 };
 
-/* What the calls of all tasks have in common. */
+/* State shared by all tasks. */
 struct clock_calls {
-    int proc; /* a descriptor of /proc, in which tasks have the ids that we know; borrowed */
+    int proc; /* borrowed descriptor of the /proc that has the tracer's view of task IDs */
     int64_t offset_ns;
     struct clock_vdso vdso;
     int timer_count;
-    struct clock_timer { /* a timerfd that has been set to a time of day */
+    struct clock_timer { /* a timerfd with an absolute wall-clock deadline */
         pid_t process;
         int fd;
     } timer[CLOCK_TIMERS_MAX];
 };
 
 struct clock_task {
-    pid_t id, process; /* of the thread, and of its group */
+    pid_t id, process; /* thread ID and thread group ID */
     struct clock_addresses addresses;
-    const struct timed_call *call; /* it is in this call, whose end we must see; or NULL */
-    uint64_t argument;             /* the caller's own pointer to the call's time */
-    int64_t call_offset_ns;        /* as the call began */
+    const struct timed_call *call; /* call in progress whose exit must be intercepted, or NULL */
+    uint64_t argument;             /* the call's original time pointer */
+    int64_t call_offset_ns;        /* offset when the call began */
 };
 
-/* Installs the filter, for this process and all its children.  It must be traced already, or these
- * calls would fail.  False: errno. */
+/* Installs the filter for this process and its children.  The process must already be traced, or
+ * the intercepted calls would fail.  On error, returns false and sets errno. */
 bool clock_calls_intercept(void);
 
-/* For a task that the filter has stopped.  If task->call is set afterwards, the task must be
- * stopped again at the end of the call.  False: errno; the call goes on with the true time. */
+/* Handles a task that the filter has stopped.  If task->call is then set, the task must be stopped
+ * again at the call's exit.  On error, returns false and sets errno; the call then uses the true
+ * time. */
 bool clock_calls_begin(struct clock_calls *self, struct clock_task *task);
-/* For a task that is stopped at the end of task->call. */
+/* Handles a task that is stopped at the exit of task->call. */
 void clock_calls_end(const struct clock_calls *self, struct clock_task *task);
-/* Does the task wait for a time of day?  If it is interrupted, the wait begins anew. */
+/* Returns true if the task is waiting for a wall-clock deadline.  Interrupting it restarts the
+ * wait. */
 bool clock_calls_is_waiting(const struct clock_task *task);
 
-/* Brings the timerfds that are running forward by the step that the clock has just made. */
+/* Adjusts the armed timerfds after the clock has jumped by step_ns. */
 void clock_calls_move_timers(const struct clock_calls *self, int64_t step_ns);
-/* Forgets the timers of a process that has ended. */
+/* Removes the timers of a process that has exited. */
 void clock_calls_remove_process(struct clock_calls *self, pid_t process);
 #endif

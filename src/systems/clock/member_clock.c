@@ -1,8 +1,8 @@
-/* A member's own wall clock: how its processes come to be traced, and the proof that this works.
+/* Sets up the tracing of a member's processes, and verifies that it works.
  *
- * Much can stand in the way: a kernel or a container that forbids ptrace, or a vDSO that cannot be
- * written.  So each member first starts a "probe", which is ringleader itself, lets the clock jump,
- * and asks the probe for the time. */
+ * A kernel or container may forbid ptrace, or the vDSO may not be writable.  Each member therefore
+ * first starts a probe, which is ringleader itself, steps the clock, and reads the probe's time.
+ */
 #include "systems/clock/member_clock.h"
 
 #include <errno.h>
@@ -53,7 +53,8 @@ static int64_t receive_number(int socket) {
 
 /* ---- the probe -------------------------------------------------------------------------- */
 
-/* Says that it runs, waits for the step, and tells the time: as the vDSO has it, and the kernel. */
+/* Signals that it is running, waits for the step, and sends the time according to the vDSO and to
+ * the kernel. */
 static _Noreturn void probe_main(void) {
     struct timespec kernel_time = { 0 };
     (void)send_number(STDIN_FILENO, 0);
@@ -65,7 +66,7 @@ static _Noreturn void probe_main(void) {
     _exit(0);
 }
 
-/* Does a program see a step of the clock, while our own stays true? */
+/* Returns true if a program sees a clock step while this process's clock stays true. */
 static bool probe_sees_step(const struct member_clock *self) {
     int ends[2];
     if (!open_sockets(ends))

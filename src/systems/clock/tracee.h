@@ -14,12 +14,12 @@
 #endif
 
 #if CAN_TRACE
-/* These two work while the task runs, on memory that it could read or write itself.  False: errno,
- * which is ESRCH if it is ending. */
+/* Read or write the memory of a task, which may be running, with the task's own permissions.  On
+ * error, return false and set errno, to ESRCH if the task is exiting. */
 bool tracee_read(pid_t task, uint64_t address, void *out, size_t bytes);
 bool tracee_write(pid_t task, uint64_t address, const void *data, size_t bytes);
 
-/* Calls ptrace() with numbers as its arguments.  False: errno. */
+/* Calls ptrace() with integer arguments.  On error, returns false and sets errno. */
 bool tracee_request(int request, pid_t task, uint64_t address, uint64_t data);
 /* Calls ptrace() for a request that reads or fills *data, such as PTRACE_GETREGS. */
 bool tracee_exchange(int request, pid_t task, void *data);

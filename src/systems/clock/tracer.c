@@ -1,8 +1,9 @@
-/* Traces all processes of a member, so that they have a wall clock of their own.
+/* Traces all processes of a member, to give them a separate wall clock.
  *
- * A "task" is a thread.  A traced task stops, and waitpid() tells of it, when it starts another
- * task or a program, when a signal arrives, and at the system calls of calls.h.  It goes on
- * when we say so.  ptrace(2) has the rules, above all those for SIGSTOP. */
+ * A task is a thread.  A traced task stops, and waitpid() reports it, when it starts another task
+ * or a program, when a signal arrives, and at the system calls of calls.h.  It continues when the
+ * tracer resumes it.  See ptrace(2) for the rules, especially those for SIGSTOP.
+ */
 #include "systems/clock/tracer.h"
 
 #include "core/base/text.h"
@@ -26,14 +27,14 @@
 #include <unistd.h>
 
 enum { TASKS_MAX = 32768, STOPS_PER_POLL = 64 };
-enum { SYSCALL_STOP = SIGTRAP | 0x80 }; /* the signal of that stop, by PTRACE_O_TRACESYSGOOD */
+enum { SYSCALL_STOP = SIGTRAP | 0x80 }; /* as reported with PTRACE_O_TRACESYSGOOD */
 #define ORPHAN_NS (5000 * NS_PER_MS)
 
 struct traced {
     struct clock_task task;
-    /* A new task may stop before its creator has told whose clock it has.  Then it is held. */
-    int held_status;       /* of that stop; 0: it is not held */
-    int64_t held_since_ns; /* its creator may have been killed, and never tell */
+    /* A new task that stops before its creator's event has arrived is held until then. */
+    int held_status;       /* status of that stop; 0: not held */
+    int64_t held_since_ns; /* for a timeout, in case its creator was killed */
 };
 
 struct clock_tracer {
@@ -44,8 +45,8 @@ struct clock_tracer {
     struct traced traced[TASKS_MAX];
 };
 
-/* Tells the user of the first thing that misses a step, with the reason from errno.  A task
- * that is ending needs no clock. */
+/* Warns, once, that something does not follow the clock, with the reason from errno.  Exiting tasks
+ * are ignored. */
 static void warn(struct clock_tracer *self, const char *description) {
     if (errno == ESRCH || self->has_warned)
         return;
@@ -66,7 +67,7 @@ static struct traced *find(struct clock_tracer *self, pid_t id) {
     return NULL;
 }
 
-/* Returns the entry of a new task.  If there is no room, the task is killed, and it is NULL. */
+/* Adds a task.  If the table is full, kills the task and returns NULL. */
 static struct traced *add(struct clock_tracer *self, pid_t id) {
     if (self->count == TASKS_MAX) {
         sandbox_io_report("error ", "has too many threads for a clock of its own");
@@ -78,7 +79,7 @@ static struct traced *add(struct clock_tracer *self, pid_t id) {
     return &self->traced[self->count++];
 }
 
-/* Removes a task.  Another one takes its place in the table. */
+/* Removes a task, moving the last entry into its slot. */
 static void remove_task(struct clock_tracer *self, pid_t id) {
     struct traced *traced = find(self, id);
     if (traced != NULL)
@@ -87,7 +88,7 @@ static void remove_task(struct clock_tracer *self, pid_t id) {
 
 /* ---- stops ------------------------------------------------------------------------------ */
 
-/* Lets a task go on as if it were not traced: it gets its signal, and SIGSTOP holds it. */
+/* Resumes a task as if it were not traced: it receives its signal, and SIGSTOP stops it. */
 static void resume(const struct clock_task *task, int status) {
     const int event = status >> 16, number = WSTOPSIG(status);
     const bool is_signal = event == 0 && number != SYSCALL_STOP;
@@ -116,7 +117,7 @@ static void on_creation(struct clock_tracer *self, const struct clock_task *crea
     if (!tracee_exchange(PTRACE_GETEVENTMSG, creator->id, &number))
         return;
 
-    /* One that has ended already must not get into the table: its id may soon be a stranger's. */
+    /* Do not add a task that has already exited, since its ID may be reused. */
     const pid_t id = (pid_t)number;
     if (waitid(P_PID, (id_t)id, &unused, WEXITED | WNOHANG | WNOWAIT | __WALL) != 0)
         return;
@@ -176,8 +177,8 @@ static void on_stop(struct clock_tracer *self, pid_t id, int status) {
     resume(&traced->task, status);
 }
 
-/* Lets those tasks run whose creators have not told of them.  Their clocks cannot jump any more,
- * until they start a program. */
+/* Releases the tasks whose creator's event never arrived.  Their clocks cannot jump until they
+ * start a program. */
 static void release_orphans(struct clock_tracer *self) {
     for (struct traced *traced = self->traced; traced < self->traced + self->count; traced++) {
         if (traced->held_status == 0 || sys_real_ns() - traced->held_since_ns < ORPHAN_NS)
@@ -191,8 +192,8 @@ static void release_orphans(struct clock_tracer *self) {
 
 /* ---- requests --------------------------------------------------------------------------- */
 
-/* Gives a task the new offset, unless another thread of it has done so.  Returns false if it has no
- * clock: its memory may be that of a new program, of which we have yet to hear. */
+/* Writes the new offset to a task, unless that was already done for another thread of its process.
+ * Returns false if the task has no clock, as after an exec that has not been reported yet. */
 static bool move_clock(struct clock_tracer *self, const struct clock_task *task, int64_t old_ns) {
     int64_t found_ns = 0;
     if (task->addresses.offset_address == 0)
@@ -218,7 +219,7 @@ static int64_t set_offset(struct clock_tracer *self, int64_t offset_ns) {
     if (offset_ns == old_ns)
         return 0;
 
-    /* Whoever is woken by the step must read the new time, so the readings come first. */
+    /* Tasks woken by the step must read the new time, so update the offsets first. */
     calls->offset_ns = offset_ns;
     for (int i = 0; i < self->count; i++) {
         const struct clock_task *task = &self->traced[i].task;
@@ -234,7 +235,7 @@ static int64_t set_offset(struct clock_tracer *self, int64_t offset_ns) {
     return moved;
 }
 
-/* Answers the request that has come.  Returns false if no more can come. */
+/* Handles one request.  Returns false if the socket is closed. */
 static bool serve_request(struct clock_tracer *self, int requests) {
     int64_t offset_us;
     if (recv(requests, &offset_us, sizeof offset_us, 0) != (ssize_t)sizeof offset_us)
@@ -244,7 +245,7 @@ static bool serve_request(struct clock_tracer *self, int requests) {
     return send(requests, &moved, sizeof moved, MSG_NOSIGNAL) > 0;
 }
 
-/* Takes the next signal.  SIGCHLD only wakes us up. */
+/* Handles the next signal.  SIGCHLD only wakes the tracer. */
 static void serve_signal(struct clock_tracer *self) {
     struct signalfd_siginfo got;
     if (read(self->signals, &got, sizeof got) != (ssize_t)sizeof got ||

@@ -1,7 +1,8 @@
-/* Traces all processes of a member, so that they have a wall clock of their own.
+/* Traces all processes of a member, to give them a separate wall clock.
  *
- * The tracer is the process that has opened the sandbox.  It stays outside the namespace of
- * processes, so `pause` does not stop it.  The kernel kills all that it traces when it ends. */
+ * The tracer is the process that opened the sandbox.  It stays outside the PID namespace, so
+ * `pause` does not stop it.  When it exits, the kernel kills all its tracees.
+ */
 #pragma once
 
 #include <signal.h>
@@ -12,8 +13,8 @@
 #include "systems/clock/tracee.h"
 
 #if CAN_TRACE
-/* Sent to the tracer with sigqueue() and the id of one more process to trace.  It comes back with 0
- * or an errno. */
+/* Sent to the tracer with sigqueue() and the ID of another process to trace.  The tracer replies
+ * with the same signal, and 0 or an errno. */
 #define CLOCK_TRACER_SIGNAL SIGRTMIN
 
 struct clock_tracer;
@@ -21,15 +22,15 @@ struct clock_tracer;
 /* Returns a tracer, or NULL with errno ENOMEM or, if the vDSO cannot be used, ENOTSUP.  Call it
  * before the sandbox has a /proc of its own.  It blocks SIGCHLD and CLOCK_TRACER_SIGNAL. */
 struct clock_tracer *clock_tracer_new(void);
-/* For a child of the tracer's process: frees its copy, and unblocks the signals. */
+/* Frees the tracer's copy in a forked child, and unblocks the signals. */
 void clock_tracer_free(struct clock_tracer *self);
 
-/* Traces a process and all that it starts from now on.  Its own clock stays true until it calls
- * execve().  False: errno. */
+/* Traces a process and its future descendants.  Its clock stays true until it calls execve().  On
+ * error, returns false and sets errno. */
 bool clock_tracer_attach(struct clock_tracer *self, pid_t process);
 
-/* Serves the traced processes until `first` has ended, and returns its status from waitpid().
- * Each message on the socket `requests` is an int64_t: the microseconds by which the clock is to be
- * ahead.  The answer is an int64_t, too: the number of processes whose clock has moved. */
+/* Serves the traced processes until `first` exits, and returns its waitpid() status.  Each message
+ * on the socket `requests` is an int64_t with the new offset in microseconds.  The reply is an
+ * int64_t with the number of processes affected. */
 int clock_tracer_serve(struct clock_tracer *self, pid_t first, int requests);
 #endif

@@ -1,14 +1,14 @@
-/* Makes a traced process read a wall clock that is off by an offset.
+/* Patches the vDSO of a traced process, so that it reads a wall clock with an offset.
  *
- * Before a new program has looked at its vDSO, the symbols clock_gettime, gettimeofday and time are
- * pointed at stubs, which call the kernel's clock_gettime and add the offset.  The stubs lie over
- * the section headers, which only debuggers read; no instruction of the kernel's is changed.  The
- * process gets a private copy of these pages, and fork() passes it on.
+ * Before a new program has read its vDSO, the symbols clock_gettime, gettimeofday and time are
+ * redirected to stubs, which call the kernel's clock_gettime and add the offset.  The stubs
+ * overwrite the section headers, which only debuggers read; no kernel instruction is changed.  The
+ * process gets a private copy of these pages, which fork() inherits.
  *
  * The offset is not in the vDSO, since a read-only page can be changed only while the process is
- * stopped, or through /proc/PID/mem, which may be closed to us.  It is in the one word on the
- * program's first stack that means nothing: the value of AT_NULL, which ends the auxiliary vector
- * (getauxval(3)). */
+ * stopped, or through /proc/PID/mem, which may be inaccessible.  It is in the one unused word of
+ * the initial stack: the value of AT_NULL, which ends the auxiliary vector (getauxval(3)).
+ */
 #include "systems/clock/vdso.h"
 
 #include "core/base/text.h"
@@ -99,7 +99,8 @@ static bool add_change(struct clock_vdso *self, uint64_t at, uint64_t word) {
     return true;
 }
 
-/* Adds the changes to a table of symbols, and tells the stubs where the kernel's function is. */
+/* Adds the changes to a symbol table, and stores the location of the kernel's function for the
+ * stubs. */
 static bool redirect_symbols(struct clock_vdso *self, const struct stubs *stubs, const char *image,
                              const Elf64_Shdr *table, const char *names) {
     for (uint64_t at = table->sh_offset; at < table->sh_offset + table->sh_size;
@@ -146,8 +147,8 @@ bool clock_vdso_init(struct clock_vdso *self) {
     return false;
 }
 
-/* Reads the stack of a program that is about to begin.  It has the number of arguments, their
- * addresses and NULL, those of the environment and NULL, and then the auxiliary vector. */
+/* Parses the initial stack of a program: argc, argv, the environment, and then the auxiliary
+ * vector. */
 static bool find_addresses(pid_t task, uint64_t stack_at, struct clock_addresses *out) {
     uint64_t word;
     if (!tracee_read(task, stack_at, &word, WORD))
@@ -186,7 +187,7 @@ bool clock_vdso_install(const struct clock_vdso *self, pid_t task, struct clock_
     if (!find_addresses(task, registers.rsp, &addresses))
         return false;
 
-    /* The symbols come last, so that none points at a stub that is not whole. */
+    /* The symbols come last, so that none points at an incomplete stub. */
     for (int i = 0; i < self->count; i++) {
         const uint64_t word = i == 0 ? addresses.offset_address : self->change[i].word;
         if (!tracee_request(PTRACE_POKEDATA, task, addresses.vdso_address + self->change[i].offset,

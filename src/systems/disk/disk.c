@@ -1,8 +1,8 @@
-/* This works for any program and without root.  The kernel asks us before each fsync(), write() and
- * the like (seccomp_unotify(2), Linux 5.7), and we reply at once, later, or with an error.  Writes
- * wait only while the disk hangs, and only those to files in the node's folder: on a real file
- * system they would soon block too, and they are what stops MongoDB.  What a full disk does is
- * decided in full.c. */
+/* Injects disk faults into any program, without root.  The kernel notifies the listener of each
+ * fsync(), write() and the like (seccomp_unotify(2), Linux 5.7), which replies immediately, later,
+ * or with an error.  Writes are delayed only while the disk hangs, and only for files in the node's
+ * folder: on a real file system they would soon block too, and they are what stops MongoDB.  A full
+ * disk is handled in full.c. */
 #include "systems/disk/disk.h"
 
 #include "core/base/macros.h"
@@ -47,8 +47,7 @@ int disk_intercept(void) {
     };
     size_t count = 1 + full_disk_filter(code + 1);
 
-    /* Each comparison jumps to the last instruction, which asks us, if the call's number
-     * matches. */
+    /* On a match, each comparison jumps to the last instruction, which notifies the listener. */
     for (int i = 0; i < CALLS; i++)
         code[count++] =
             (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, calls[i], CALLS - i, 0);
@@ -59,7 +58,7 @@ int disk_intercept(void) {
     const unsigned flags = SECCOMP_FILTER_FLAG_NEW_LISTENER;
     long fd = syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER, flags | WAIT_KILLABLE, &program);
 
-    /* TSYNC_ESRCH changes nothing here, but kernels that cannot say "go on" refuse it. */
+    /* TSYNC_ESRCH has no effect here, but is rejected by kernels that cannot continue a call. */
     if (fd < 0)
         fd = syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER, flags | SECCOMP_FILTER_FLAG_TSYNC_ESRCH,
                      &program);
@@ -71,8 +70,8 @@ int disk_intercept(void) {
 
 enum { CONTINUE_CALL = -1 };
 
-/* Lets the waiting system call `id` CONTINUE_CALL, or ends it with the errno `error`; 0 is success.
- * If its caller has died, this does no harm. */
+/* Continues the system call `id` if `error` is CONTINUE_CALL, and otherwise completes it with that
+ * errno (0: success).  Harmless if the caller has died. */
 static void reply(struct disk *self, uint64_t id, int error) {
     const bool continues = error == CONTINUE_CALL;
     struct seccomp_notif_resp response = { .id = id,
@@ -89,8 +88,7 @@ static void reply(struct disk *self, uint64_t id, int error) {
         self->failed++;
 }
 
-/* Does the disk's fault apply to this system call?  Slowness, failure and a hang apply to
- * fsync() and its like.
+/* Returns true if the fault applies to this system call.  All faults apply to fsync() and the like.
  * A write is affected only while the disk hangs, and only if its file is in the node's folder. */
 static bool is_affected(const struct disk *self, const struct seccomp_notif *call) {
     char link[64];
@@ -143,7 +141,7 @@ void disk_report_calls(struct disk *self, int64_t now_us) {
 
 int64_t disk_serve(struct disk *self, int64_t now_us) {
     int waiting = 0;
-    /* Tell the user, once in each hang, that the service has run into it. */
+    /* Report, once per hang, that the service is blocked. */
     if (self->delay_us == TIME_NEVER && self->count > 0 && !self->is_hang_reported) {
         self->is_hang_reported = true;
         sandbox_io_report("note ", "waits for its disk");

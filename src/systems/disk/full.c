@@ -1,8 +1,9 @@
-/* Decides which system calls a full disk refuses.  The "caller" is the thread that waits in the
- * call.  Its files are reached through /proc, and its memory with process_vm_readv(2).
+/* Decides which system calls fail on a full disk.  The caller is the thread that is blocked in the
+ * call.  Its files are accessed through /proc, and its memory with process_vm_readv(2).
  *
- * A call that is wrong anyway, as by a bad address or a missing folder, goes on, so that the kernel
- * gives it the proper error. */
+ * An invalid call, such as one with a bad address or a missing folder, is continued, so that the
+ * kernel returns the proper error.
+ */
 #include "systems/disk/full.h"
 
 #include "core/base/macros.h"
@@ -33,7 +34,7 @@ enum action {
     QUERIES_SPACE, /* of `path` or else of `fd`, into the buffer `detail` */
 };
 
-/* The members after `action` are the places of the call's arguments, from 1; 0: it has none. */
+/* The members after `action` are argument positions, from 1; 0 means absent. */
 static const struct disk_syscall {
     int number;
     enum action action;
@@ -73,10 +74,10 @@ enum { OPEN_UNNAMED = O_TMPFILE & ~O_DIRECTORY };
 /* A call that is being decided on. */
 struct intercepted_call {
     const char *folder, *volume;
-    const char *new_name; /* of the file that it would make in a folder, or "" */
+    const char *new_name; /* name of the file that the call would create, or "" */
     const struct seccomp_notif *call;
     const struct disk_syscall *syscall;
-    bool is_access_denied; /* the kernel has refused us something of the caller's */
+    bool is_access_denied; /* access to the caller's memory or files was denied */
 };
 
 /* ---- the filter ---- */
@@ -110,15 +111,15 @@ size_t full_disk_filter(struct sock_filter code[static FULL_DISK_FILTER_MAX]) {
     return count;
 }
 
-/* ---- looking into the caller ---- */
+/* ---- inspecting the caller ---- */
 
-/* Returns the argument at a place that counts from 1. */
+/* Returns the argument at `position`, from 1. */
 static uint64_t argument(const struct intercepted_call *self, int position) {
     return self->call->data.args[position - 1];
 }
 
 /* Copies between `local` and the caller's memory; `number` is SYS_process_vm_readv or _writev.
- * Returns how many bytes were copied, which ends early where the caller's memory does, or -1. */
+ * Returns the bytes copied, which may be fewer at the end of a mapping, or -1. */
 static long copy_memory(struct intercepted_call *self, long number, struct iovec local,
                         uint64_t address) {
     const uintptr_t remote[2] = { (uintptr_t)address, local.iov_len }; /* as a struct iovec */
@@ -160,7 +161,7 @@ bool full_disk_contains(const char *folder, const char *link) {
            (found == (ssize_t)length || path[length] == '/');
 }
 
-/* Has the path of a file in the folder, to which this link leads, the text of the volume? */
+/* Returns true if the link's target, relative to the folder, contains the volume string. */
 static bool is_on_volume(const struct intercepted_call *self, const char *link) {
     char path[PATH_MAX + NAME_MAX + 2];
     const ssize_t length = readlink(link, path, PATH_MAX);
@@ -171,7 +172,7 @@ static bool is_on_volume(const struct intercepted_call *self, const char *link) 
     return strstr(path + strlen(self->folder), self->volume) != NULL;
 }
 
-/* Does something exist at this path, and is it on the disk? */
+/* Returns true if `path` exists and is on the disk. */
 static bool is_on_disk(struct intercepted_call *self, const char *path) {
     char link[64];
     const int fd = open(path, O_PATH | O_CLOEXEC);
@@ -236,10 +237,10 @@ static uint64_t requested_offset(struct intercepted_call *self, uint64_t positio
     return detail != 0 && read_memory(self, detail, &offset, sizeof offset) ? offset : position;
 }
 
-/* Has the file no block for some of these bytes, all of which lie before its end? */
+/* Returns true if the byte range, which lies before the end of the file, includes a hole. */
 static bool has_hole(const char *path, const struct stat *file, uint64_t offset, uint64_t bytes) {
     /* SEEK_HOLE also stops at blocks that fallocate() has reserved, as for the log of etcd.  The
-     * number of blocks tells such a file from a sparse one. */
+     * block count distinguishes such a file from a sparse one. */
     enum { STAT_BLOCK_BYTES = 512 };
     if (file->st_blocks * STAT_BLOCK_BYTES >= file->st_size)
         return false;
@@ -253,7 +254,7 @@ static bool has_hole(const char *path, const struct stat *file, uint64_t offset,
     return hole >= 0 && (uint64_t)hole < offset + bytes;
 }
 
-/* Does a call that writes to the file at `path`, or allocates in it, need a new block? */
+/* Returns true if a write or allocation in the file at `path` needs a new block. */
 static bool write_needs_space(struct intercepted_call *self, const char *path) {
     const struct disk_syscall *row = self->syscall;
     const uint64_t frees = FALLOC_FL_PUNCH_HOLE | FALLOC_FL_COLLAPSE_RANGE;
@@ -278,7 +279,7 @@ static bool write_needs_space(struct intercepted_call *self, const char *path) {
 
 /* ---- new files, and free space ---- */
 
-/* Would something new be made on the disk at this path?  Its last name is cut off. */
+/* Returns true if `path` would be a new entry on the disk.  Strips its last component. */
 static bool is_new_on_disk(struct intercepted_call *self, char *path) {
     struct stat existing;
     size_t length = strlen(path);
@@ -304,7 +305,7 @@ static bool open_needs_space(struct intercepted_call *self, char *path) {
     return (flags & O_CREAT) != 0 && is_new_on_disk(self, path);
 }
 
-/* Does statfs() for the caller, if `path` is on the disk, and leaves no block free. */
+/* Emulates statfs() with no free blocks, if `path` is on the disk. */
 static bool emulate_statfs(struct intercepted_call *self, const char *path) {
     struct statfs space;
     if (!is_on_disk(self, path) || statfs(path, &space) != 0)

@@ -1,5 +1,5 @@
-/* Each connection is seen from its client's side, so one to a dead node stays open until the client
- * closes it. */
+/* Tracks connections from the client's side, so a connection to a node that is down stays open
+ * until the client closes it. */
 #include "systems/network/app_flows.h"
 
 #include "core/base/time.h"
@@ -7,9 +7,10 @@
 #include "systems/node/sandbox.h"
 
 #define WINDOW_MIN_US (2 * US_PER_S)
-#define HANDSHAKE_US US_PER_S /* data up to this age of a connection may be only its login */
-#define PROXY_DELAY_US (2 * US_PER_S) /* from a proxy's accept() to its own connection, at most */
-enum { SENDER_AT = 11 };              /* the last byte of the Ethernet source is the sandbox + 1 */
+#define HANDSHAKE_US US_PER_S /* data this early in a connection may be just the login */
+/* Maximum time from a proxy's accept() to its upstream connection. */
+#define PROXY_DELAY_US (2 * US_PER_S)
+enum { SENDER_AT = 11 }; /* the last byte of the Ethernet source is the sandbox + 1 */
 
 void app_flows_init(struct app_flows *self, uint16_t port, struct node_set proxies,
                     uint16_t proxy_port) {
@@ -95,8 +96,8 @@ void app_flows_forget(struct app_flows *self, uint8_t node) {
     }
 }
 
-/* Did the proxy open this connection for one that the application still has?  It also serves our
- * own client, and runs health checks. */
+/* Returns true if the proxy opened `upstream` for a connection that the application still holds.
+ * The proxy also serves ringleader's client and runs health checks. */
 static bool is_for_app(const struct app_flows *self, const struct app_flow *upstream) {
     for (const struct app_flow *flow = self->flow; flow < self->flow + self->count; flow++) {
         const int64_t delay_us = upstream->opened_us - flow->opened_us;
@@ -133,7 +134,7 @@ void app_flows_summarize(const struct app_flows *self, int64_t now_us, int64_t u
             continue;
         }
 
-        /* A pool's spare connection, which was never used, is no sign of anything. */
+        /* Ignore spare connections of a pool that were never used. */
         const bool was_used = last_data_us(flow) > flow->opened_us + HANDSHAKE_US;
         add_if(was_used, &out->open, flow->server);
         add_if(was_used && !flow->awaits_ack && last_data_us(flow) <= from_us, &out->idle,

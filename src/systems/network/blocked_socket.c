@@ -1,4 +1,4 @@
-/* Asks the kernel for the sockets, as sock_diag(7) describes it. */
+/* Finds blocked sockets with sock_diag(7). */
 #include "systems/network/blocked_socket.h"
 
 #ifdef __linux__
@@ -19,14 +19,14 @@
 #define POLL_INTERVAL_US (250 * US_PER_MS)
 #define REPORT_AFTER_US (2 * US_PER_S)
 enum { REPLY_BYTES = 32768, ACK_DELAY_MAX_MS = 250 };
-enum { ESTABLISHED = 1, SYN_SENT = 2 }; /* states of TCP */
+enum { ESTABLISHED = 1, SYN_SENT = 2 }; /* TCP states */
 
 struct socket_search {
     int64_t now_us, sent_after_us;
-    uint64_t known; /* the socket that has waited so far */
+    uint64_t known; /* the socket that was blocked at the last poll */
 
-    /* The best so far. */
-    int rank; /* 0: none waits */
+    /* The best candidate so far. */
+    int rank; /* 0: none is blocked */
     uint64_t socket;
     struct in_addr peer;
 };
@@ -36,9 +36,9 @@ static in_addr_t address_of(const struct inet_diag_msg *socket, const uint32_t w
     return words[socket->idiag_family == AF_INET ? 0 : 3];
 }
 
-/* Has data gone out since the last came in?  The kernel tells how many milliseconds ago, but only
- * to the tick of its clock.  Within one tick, it is a bare acknowledgement soon after that tells.
- */
+/* Returns true if data was sent after the last data was received.  The kernel's times have only
+ * tick resolution.  Within the same tick, a bare acknowledgement shortly afterwards shows that the
+ * send came last. */
 static bool has_sent_last(const struct tcp_info *tcp) {
     const uint32_t sent_ms = tcp->tcpi_last_data_sent, ack_ms = tcp->tcpi_last_ack_recv;
     if (tcp->tcpi_data_segs_in == 0)
@@ -59,7 +59,8 @@ static void rank_socket(struct socket_search *self, const struct inet_diag_msg *
         (!is_retransmitting && !awaits_response))
         return;
 
-    /* Resending is the surer sign.  Of two alike, the known one has waited longer. */
+    /* Retransmission is the stronger evidence.  On a tie, prefer the known socket, which has been
+     * blocked longer. */
     const int rank = (is_retransmitting ? 3 : 1) + (socket->idiag_inode == self->known);
     if (rank > self->rank) {
         self->rank = rank;
@@ -68,7 +69,7 @@ static void rank_socket(struct socket_search *self, const struct inet_diag_msg *
     }
 }
 
-/* Takes what a message says of one socket: a struct inet_diag_msg, and then attributes. */
+/* Parses the message for one socket: a struct inet_diag_msg followed by attributes. */
 static void parse_socket(struct socket_search *self, const char *bytes, size_t length) {
     struct inet_diag_msg socket;
     struct nlattr head;

@@ -1,12 +1,13 @@
-/* Follows TCP connections, and resets them with forged RST segments.
+/* Tracks TCP connections and resets them with forged RST segments.
  *
- * A kernel obeys an RST only if its sequence number is exactly the next that it expects (RFC 5961).
- * The last acknowledgement that an end has sent has that number, unless data has arrived since.
- * But then the end is about to acknowledge again.  So a connection stays on record after its reset,
- * and each further segment of it is dropped and answered with an RST, as a firewall does.
+ * A kernel accepts an RST only if its sequence number is exactly the next expected one (RFC 5961).
+ * That is the number in the endpoint's last acknowledgement, unless data has arrived since, in
+ * which case the endpoint is about to acknowledge again.  A connection therefore stays in the table
+ * after a reset, and each further segment is dropped and triggers another RST, as in a firewall.
  *
- * The nodes of a connection are known by their Ethernet addresses.  Its IP addresses may be any,
- * such as a virtual one or 127.0.0.1. */
+ * Nodes are identified by their Ethernet addresses.  The IP addresses may be anything, such as a
+ * virtual IP or 127.0.0.1.
+ */
 #include "systems/network/connections.h"
 
 #include <stdlib.h>
@@ -80,7 +81,7 @@ static bool read_for_node(uint8_t from, const uint8_t *frame, size_t length, str
     return segment_read(from, frame, length, out) && out->to.node < NODES_MAX;
 }
 
-/* Returns the Internet checksum of an even number of bytes, with `sum` for what else it covers. */
+/* Returns the Internet checksum of an even number of bytes, starting from the partial `sum`. */
 static uint32_t checksum(const uint8_t *data, size_t bytes, uint32_t sum) {
     for (size_t i = 0; i < bytes; i += 2)
         sum += get_number(data + i, 2);
@@ -94,8 +95,8 @@ static void put_ethernet_address(uint8_t *at, uint8_t node) {
     at[sizeof address_prefix] = (uint8_t)(node + 1);
 }
 
-/* Hands `to` an RST that seems to come from `from`.  It acknowledges what `from` expects, for
- * without that an end which has only sent its SYN would ignore it. */
+/* Sends `to` an RST that appears to come from `from`.  The RST carries an ACK, since an endpoint
+ * that has only sent its SYN would otherwise ignore it. */
 static void send_reset(struct connections *self, const struct tcp_endpoint *from,
                        const struct tcp_endpoint *to) {
     uint8_t frame[ETHERNET_BYTES + IP_BYTES + TCP_BYTES] = { 0 };
@@ -126,7 +127,7 @@ static void send_reset(struct connections *self, const struct tcp_endpoint *from
     self->inject_frame(self, to->node, frame, sizeof frame);
 }
 
-/* ---- the records ---- */
+/* ---- connection table ---- */
 
 static struct link_connections *link_of(struct connections *self, uint8_t one, uint8_t other) {
     return one < other ? &self->link[one][other] : &self->link[other][one];
@@ -136,7 +137,6 @@ static bool is_same_end(const struct tcp_endpoint *a, const struct tcp_endpoint 
     return a->node == b->node && a->address == b->address && a->port == b->port;
 }
 
-/* Returns the connection that a segment belongs to, or NULL. */
 static struct connection *find(const struct link_connections *link, const struct segment *segment) {
     for (size_t i = link->count; i-- > 0;) {
         const struct tcp_endpoint *end = link->connection[i].end;
@@ -148,7 +148,7 @@ static struct connection *find(const struct link_connections *link, const struct
     return NULL;
 }
 
-/* Returns the place for one more connection, or NULL without memory. */
+/* Returns a slot for a new connection, or NULL if memory runs out. */
 static struct connection *add(struct link_connections *link) {
     if (link->count == link->capacity) {
         const size_t capacity = 2 * link->capacity + 8;
@@ -163,19 +163,18 @@ static struct connection *add(struct link_connections *link) {
     return &link->connection[link->count++];
 }
 
-/* The last connection of the link takes this one's place. */
+/* Removes `connection` by moving the last one into its slot. */
 static void drop(struct link_connections *link, struct connection *connection) {
     *connection = link->connection[--link->count];
 }
 
-/* Is there no end left that a reset would be news to? */
 static bool is_fully_closed(const struct connection *connection) {
     const struct tcp_endpoint *end = connection->end;
     return (end[0].has_closed || end[0].is_gone) && (end[1].has_closed || end[1].is_gone);
 }
 
-/* Begins a record at the server's SYN-ACK, which tells what both ends expect.  It replaces that of
- * an `earlier` connection with the same ports, if there is one. */
+/* Adds a connection at the server's SYN-ACK, which gives both sequence numbers.  Replaces the
+ * `earlier` connection with the same ports, if any. */
 static void open_connection(struct connections *self, const struct segment *syn_ack,
                             struct connection *earlier) {
     struct link_connections *link = link_of(self, syn_ack->from.node, syn_ack->to.node);
@@ -260,7 +259,7 @@ size_t connections_reset(struct connections *self, uint8_t one, uint8_t other) {
         if (connection->is_reset)
             continue;
 
-        /* One that is being closed is reset, too, but may be on record longer than it exists. */
+        /* A closing connection is reset too, but not counted, since it may no longer exist. */
         connection->is_reset = true;
         link->reset_count += !end[0].has_closed && !end[1].has_closed;
         send_reset(self, &end[0], &end[1]);

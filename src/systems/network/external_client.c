@@ -1,11 +1,10 @@
-/* Decides which members the outside client reaches. */
+/* Places the external client on one side of a partition. */
 #include "systems/network/external_client.h"
 
 #include "core/base/node.h"
 #include "core/trace/command.h"
 #include "core/trace/cuts.h"
 
-/* Returns the side on which the client is, or no node if every node is shut out. */
 static struct node_set client_side(const struct cuts *cuts,
                                    struct external_client_placement placement) {
     struct node_set side[NODES_MAX], chosen = SET_EMPTY;
@@ -24,9 +23,9 @@ static struct node_set client_side(const struct cuts *cuts,
     return chosen;
 }
 
-/* Returns which members the client reaches.  It is on the largest side that is not a single node
- * which was isolated or unplugged.  Of equal sides it takes one without the leader, and then the
- * first.  It reaches whom any node of its side reaches, and hears whom any of them hears. */
+/* Returns the members that the client can reach.  The client is on the largest side, ignoring
+ * single nodes that were isolated or unplugged.  Ties go to a side without the leader, then to the
+ * first.  In each direction, it reaches whatever any node on its side reaches. */
 static struct external_client_reach compute_reach(const struct cuts *cuts,
                                                   struct external_client_placement placement) {
     const struct node_set chosen = client_side(cuts, placement);
@@ -51,8 +50,7 @@ void external_client_init(struct external_client *self, uint8_t nodes) {
 
 void external_client_update(struct external_client *self, const struct cuts *cuts,
                             const struct command *command, uint8_t leader) {
-    /* The leader is not noted anew at each cut, or the client would change sides after a
-     * failover. */
+    /* Do not update the leader at each cut, or the client would change sides after a failover. */
     if (!self->had_cuts || command->kind == COMMAND_PARTITION)
         self->placement = (struct external_client_placement){ SET_EMPTY, leader };
     if (command->kind == COMMAND_ISOLATE)

@@ -1,8 +1,9 @@
-/* The outside client: a sandbox on the members' network in which only a client runs.
+/* Decides which members the external client can reach.  The external client is a sandbox on the
+ * members' network that runs only a client.
  *
- * It is no node of the ring, so no fault hits it, and its frames are neither delayed nor events.
- * Where links are cut, it stays with the majority.  A rule of `block` applies only if it names it.
- * The user's application has a second sandbox in the same place.
+ * It is not a node, so faults do not target it, and its frames are neither delayed nor reported as
+ * events.  In a partition it stays on the majority side.  A `block` rule applies to it only if the
+ * rule names it.  The user's application has a second sandbox at the same position.
  */
 #pragma once
 
@@ -15,17 +16,17 @@
 #include "core/trace/cuts.h"
 #include "systems/subject/trace/writes.h"
 
-/* The ids of sandboxes are those of the nodes, CLIENT_EXTERNAL, and this one. */
+/* A sandbox id is a node, CLIENT_EXTERNAL or EXTERNAL_APP. */
 enum { EXTERNAL_APP = CLIENTS_MAX, SANDBOXES_MAX };
 
-/* What decides where the client is, besides the cuts themselves. */
+/* The inputs, other than the cuts, that determine the client's side of a partition. */
 struct external_client_placement {
     struct node_set isolated; /* named by `isolate` since the last `partition` or plain `heal` */
-    uint8_t leader;           /* who led when the present cuts began, or NODE_NONE */
+    uint8_t leader;           /* the leader when the current cuts began, or NODE_NONE */
 };
 
 struct external_client_reach {
-    struct node_set to, from; /* the members that get its frames, and those whose frames it gets */
+    struct node_set to, from; /* members that the client can send to, and receive from */
 };
 
 struct external_client {
@@ -34,8 +35,8 @@ struct external_client {
     struct external_client_reach reach;
 };
 
-/* Begins with all of so many members in reach. */
+/* Initializes the client with all `nodes` members reachable. */
 void external_client_init(struct external_client *self, uint8_t nodes);
-/* Is called after each command about links, with the cuts as it has left them. */
+/* Recomputes the reachable members.  Call after each link command, with the resulting `cuts`. */
 void external_client_update(struct external_client *self, const struct cuts *cuts,
                             const struct command *command, uint8_t leader);

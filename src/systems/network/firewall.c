@@ -12,7 +12,7 @@ enum { IP_ID_AT = 4, IP_FRAGMENT_AT = 6, IP_PROTOCOL_AT = 9, IP_DESTINATION_AT =
 enum { MORE_FRAGMENTS = 0x2000, FRAGMENT_OFFSET = 0x1fff, MULTICAST_PREFIX = 0xe };
 enum { PROTOCOL_ICMP = 1, PROTOCOL_TCP = 6, PROTOCOL_UDP = 17, PROTOCOL_VRRP = 112 };
 
-/* What a frame does not have is 0. */
+/* Fields that are not in the frame are 0. */
 struct headers {
     bool is_arp, is_multicast;
     uint64_t protocol, id, fragment, source_port, destination_port;
@@ -76,8 +76,8 @@ enum firewall_verdict firewall_filter(struct firewall *self, uint8_t from, uint8
             verdict = rule->filter.rejects ? FIREWALL_REJECTS : FIREWALL_DROPS;
     }
 
-    /* If the fragments of two datagrams mingle, some may pass.  They are useless without the first
-     * one, and are dropped here only so that they do not fill the receiver's memory. */
+    /* If the fragments of two datagrams interleave, some may pass.  That is harmless: they are
+     * useless without the first fragment, and are dropped only to save the receiver's memory. */
     const uint32_t datagram = (uint32_t)(headers.protocol << 16 | headers.id);
     uint32_t *dropped = &self->dropped_datagram[from][to];
     if ((headers.fragment & FRAGMENT_OFFSET) != 0)

@@ -7,17 +7,17 @@
 #include "systems/subject/trace/packet_rules.h"
 #include "systems/subject/trace/writes.h"
 
-/* It begins all zero, without rules. */
+/* A zeroed firewall has no rules. */
 struct firewall {
     struct packet_rules rules;
-    /* [from][to]: the datagram whose first fragment was the last to be dropped, or 0. */
+    /* [from][to]: id of the last datagram whose first fragment was dropped, or 0. */
     uint32_t dropped_datagram[CLIENTS_MAX][CLIENTS_MAX];
 };
 
 enum firewall_verdict { FIREWALL_PASSES, FIREWALL_DROPS, FIREWALL_REJECTS };
 
-/* What happens to this frame on its way from one member to another?  Either may be CLIENT_EXTERNAL.
- * A rule that rejects comes before one that drops.  The later fragments of a datagram, which name
- * no ports, are dropped unless the first has passed. */
+/* Returns the verdict for a frame from one member to another.  Either may be CLIENT_EXTERNAL.  A
+ * reject rule takes precedence over a drop rule.  Later fragments of a datagram carry no ports, and
+ * are dropped if the first fragment was. */
 enum firewall_verdict firewall_filter(struct firewall *self, uint8_t from, uint8_t to,
                                       struct ethernet_frame frame);

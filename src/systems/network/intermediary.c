@@ -17,7 +17,8 @@
 #define POLL_INTERVAL_US US_PER_S
 enum { OUTGOING_MAX = 256, LISTENERS_MAX = 32 };
 
-/* These count by name: their connections may be Unix sockets, or too short to be seen. */
+/* Recognized by name, because their connections may be Unix sockets or too short-lived to be
+ * seen. */
 static const char *const known_names[] = { "pgbouncer", "pgpool",     "pgcat",    "odyssey",
                                            "haproxy",   "envoy",      "proxysql", "mysqlrouter",
                                            "maxscale",  "nutcracker", "predixy",  "socat" };
@@ -27,12 +28,12 @@ struct sockets {
     size_t outgoing_count;
     struct listener {
         unsigned long inode, port;
-        bool is_used; /* from within the sandbox; a connection in TIME_WAIT counts */
+        bool is_used; /* has a connection from inside the sandbox, possibly in TIME_WAIT */
     } listener[LISTENERS_MAX];
     size_t listener_count, used_port_count;
 };
 
-/* A row of /proc/net/tcp, whose fields but the last are hexadecimal. */
+/* A row of /proc/net/tcp.  All fields except the inode are hexadecimal. */
 struct tcp_row {
     char address[33], port[5], peer[33], peer_port[5], state[3], inode[21];
 };
@@ -92,7 +93,8 @@ static bool is_known(const char *name) {
     return false;
 }
 
-/* In a container that refuses to mount /proc, it lists the processes of the whole machine. */
+/* In a container that cannot mount its own /proc, /proc lists the processes of the whole
+ * machine. */
 static bool is_in_sandbox(const struct process_info *process) {
     struct stat self_ns, other;
     return stat("/proc/self/ns/net", &self_ns) == 0 &&

@@ -1,5 +1,5 @@
-/* Finds a pooler or a proxy among the processes of the application's sandbox.  The connections to
- * the nodes are then not those of the application's driver. */
+/* Detects a connection pooler or proxy among the processes in the application's sandbox.  If there
+ * is one, the connections to the nodes are not those of the application's driver. */
 #pragma once
 
 #include <stdbool.h>
@@ -7,14 +7,14 @@
 
 #include "systems/subject/trace/app_connections.h"
 
-/* It begins all zero. */
+/* Initialize to zero. */
 struct intermediary {
     int64_t polled_us;
     char name[APP_PROCESS_NAME_BYTES]; /* "" until one is found */
 };
 
-/* Looks at /proc, at most once a second, and returns true when it first finds a well-known pooler,
- * or another process that has a connection to a node and accepts TCP connections from within the
- * sandbox.  has_request: --request runs, which accounts for the connections to one port.
+/* Scans /proc at most once a second.  Returns true the first time it finds a well-known pooler, or
+ * any process that is connected to a node and also accepts TCP connections from inside the sandbox.
+ * `has_request` means that --request is in use, which explains local connections to one port.
  * now_us is real time. */
 bool intermediary_poll(struct intermediary *self, int64_t now_us, bool has_request);

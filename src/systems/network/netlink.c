@@ -41,7 +41,7 @@ bool netlink_send(const struct netlink_request *self) {
     const bool has_reply = send(kernel, self, self->head.nlmsg_len, 0) > 0 &&
                            recv(kernel, &reply, sizeof reply, 0) == sizeof reply;
     close(kernel);
-    /* The kernel's answer has 0 or a negative errno. */
+    /* The reply holds 0 or a negative errno. */
     if (has_reply)
         errno = -reply.error.error;
 

@@ -1,7 +1,7 @@
-/* Names the packets of real systems by their headers, and samples the few that become events.
+/* Classifies and samples the packets of real systems.
  *
- * The data in a packet is never read, and no verdict depends on a name.  Reading beyond the end of
- * a `struct payload` gives 0 or nothing, so the functions below need not check lengths.
+ * Payloads are never inspected, and no verdict depends on the classification.  Reading past the end
+ * of a `struct payload` gives 0 or an empty payload, so the functions below need no length checks.
  */
 #include "systems/network/traffic.h"
 
@@ -109,9 +109,8 @@ static void read_ports(const struct traffic_sampler *self, struct payload segmen
     }
 }
 
-/* Describes a TCP segment in *out.  The link remembers the next sequence number of each
- * connection, to recognise retransmissions.  Returns false for a bare
- * acknowledgement. */
+/* Describes a TCP segment in *out.  The link tracks the next sequence number of each connection to
+ * detect retransmissions.  Returns false for a bare acknowledgement. */
 static bool read_tcp(const struct traffic_sampler *self, struct traffic_link *link, int64_t now_us,
                      struct payload segment, struct packet *out) {
     enum { FIN = 1, SYN = 2, RST = 4, ACK = 16 };
@@ -128,9 +127,8 @@ static bool read_tcp(const struct traffic_sampler *self, struct traffic_link *li
     uint32_t *next =
         &cache_touch(link->connections, (uint32_t)payload_number(segment, 0, 4), now_us, &ago_us)
              ->value;
-    /* `behind` is how many of these bytes were seen before, unless the connection is new to us
-     * or begins anew (SYN).  Sequence numbers wrap round, so a difference of up to 2^31 counts
-     * as being behind. */
+    /* `behind` is the number of bytes seen before, unless the connection is unknown or restarts
+     * (SYN).  Sequence numbers wrap around, so a difference of up to 2^31 counts as behind. */
     const uint32_t behind = *next - sequence;
     const bool repeats = ago_us != TIME_NEVER && (flags & SYN) == 0 && behind <= INT32_MAX;
     const struct payload fresh = payload_from(data, repeats ? behind : 0);
@@ -142,8 +140,8 @@ static bool read_tcp(const struct traffic_sampler *self, struct traffic_link *li
     out->bytes = data.length;
     if (fresh.length > 0)
         return true;
-    /* Nothing in it is new, so it is named by its role in TCP.  What is left after RST and FIN
-     * is a SYN, with or without ACK. */
+    /* No new data, so name the segment by its TCP role.  Without RST or FIN it must be a SYN, with
+     * or without ACK. */
     if (data.length > 0)
         out->name = "retransmission";
     else if ((flags & RST) != 0)
@@ -163,7 +161,7 @@ static bool read_tcp(const struct traffic_sampler *self, struct traffic_link *li
 static bool read_frame(const struct traffic_sampler *self, struct traffic_link *link,
                        int64_t now_us, struct payload frame, struct packet *out) {
     enum { IPV4 = 0x800, ARP = 0x806, ICMP = 1, TCP = 6, UDP = 17, VRRP = 112 };
-    /* The Ethernet header has 14 bytes, of which the last two tell the type of the content. */
+    /* The Ethernet header has 14 bytes and ends with the EtherType. */
     struct payload ip = payload_from(frame, 14);
     *out = (struct packet){ .transport = "ethernet", .bytes = ip.length };
     if (payload_number(frame, 12, 2) == ARP) {
@@ -231,7 +229,7 @@ static void describe(const struct packet *packet, struct packet_summary *out) {
     if (packet->name != NULL)
         text_add(&name, packet->name);
     else if (packet->label != NULL)
-        text_addf(&name, "%.18s data", packet->label); /* cut so that all fits into out->name */
+        text_addf(&name, "%.18s data", packet->label); /* truncated to fit into out->name */
     else
         text_addf(&name, "%s %u", packet->transport, packet->port);
 

@@ -1,7 +1,7 @@
-/* Naming packets by their headers, and sampling those that become events.
+/* Classifies packets by their headers, and samples the few that become events.
  *
- * Each directed link reports the kinds of packet that it has not carried lately, up to a rate, and
- * one routine packet a second.  The rest are only counted.
+ * Each directed link reports kinds of packet that it has not carried recently, up to a rate limit,
+ * plus one routine packet per second.  The rest are only counted.
  */
 #pragma once
 
@@ -17,15 +17,15 @@ struct payload {
     size_t length;
 };
 
-/* Returns the big-endian number of so many bytes at `offset`, or 0 if it reaches beyond the end. */
+/* Returns the big-endian number of `bytes` bytes at `offset`, or 0 if that is out of bounds. */
 uint64_t payload_number(struct payload self, size_t offset, size_t bytes);
 
-/* Returns the bytes from `offset` on; beyond the end there are none. */
+/* Returns the bytes from `offset` on, or an empty payload if that is out of bounds. */
 struct payload payload_from(struct payload self, size_t offset);
 
 enum { TRAFFIC_PORTS_MAX = 16, TRAFFIC_RECENT_MAX = 24 };
 
-/* An entry of a small cache; the least recently seen one is replaced. */
+/* An entry of a small LRU cache. */
 struct traffic_recent {
     uint32_t key; /* 0: free */
     uint32_t value;
@@ -56,15 +56,15 @@ struct packet_summary {
     char detail[64];             /* "tcp 2380, 84 B" */
     bool is_routine;             /* a sample of the steady traffic */
     uint32_t packets;            /* on this link since the last reported one, this one included */
-    uint64_t bytes;              /* of those packets */
+    uint64_t bytes;              /* total size of those packets */
 };
 
 /* Clears *self and reads a list of ports with their labels, such as "6379=redis 7000=gossip".
  * Returns false if the list is malformed. */
 bool traffic_init(struct traffic_sampler *self, const char *ports);
 
-/* Counts an Ethernet frame on its link, a broadcast once for each receiver.  now_us >= 0 never
- * falls.  Returns true if it is to become an event; *out then describes it, with the counts since
- * the link's last event. */
+/* Counts an Ethernet frame on its link.  Call once per receiver for a broadcast.  now_us must be
+ * non-negative and monotonic.  Returns true if the frame should become an event, and describes it
+ * in *out with the counts since the link's last event. */
 bool traffic_sample_packet(struct traffic_sampler *self, int64_t now_us, uint8_t from, uint8_t to,
                            const uint8_t *frame, size_t length, struct packet_summary *out);

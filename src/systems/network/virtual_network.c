@@ -1,4 +1,5 @@
-/* A frame passes the table of connections, then the firewall, and then a link of the ring. */
+/* Forwards frames through the connection table, the firewall and the simulated link, in that
+ * order. */
 #include "systems/network/virtual_network.h"
 
 #include <errno.h>
@@ -30,13 +31,11 @@
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/writes.h"
 
-/* Shows app_flows a frame as its client sees it: when the client sends it, or when it arrives. */
 static void observe(struct virtual_network *self, uint8_t client, struct ethernet_frame frame) {
     app_flows_observe(&self->app_flows, client, frame.data, frame.length,
                       self->host->sim.network.now_us);
 }
 
-/* Hands a member the segment with which a firewall on its link resets a connection. */
 static void inject_reset(struct connections *connections, uint8_t to, const uint8_t *frame,
                          size_t length) {
     struct virtual_network *self =
@@ -97,7 +96,7 @@ int virtual_network_socket(const struct virtual_network *self, uint8_t id) {
 
 /* ---- frames ---- */
 
-/* Applies the rules of `block` to a frame.  No rejection comes back over a link that is cut. */
+/* Applies the `block` rules to a frame.  No rejection is sent back over a cut link. */
 static bool passes_firewall(struct virtual_network *self, uint8_t from, uint8_t to,
                             struct ethernet_frame frame) {
     const struct network *ring = &self->host->sim.network;
@@ -114,7 +113,8 @@ static uint8_t address_of_external(uint8_t id) {
     return id == EXTERNAL_APP ? SANDBOX_APP : SANDBOX_EXTERNAL;
 }
 
-/* Hands a member's frame to a sandbox outside, if it is meant for that and gets there. */
+/* Delivers a member's frame to an external sandbox, if it is addressed to that sandbox and not
+ * blocked. */
 static void send_to_external(struct virtual_network *self, uint8_t from, uint8_t to,
                              struct ethernet_frame frame) {
     if (self->interface[to].packet_fd < 0 || !set_has(self->external.reach.from, from) ||
@@ -130,8 +130,8 @@ static void send_to_external(struct virtual_network *self, uint8_t from, uint8_t
     sandbox_write_frame(self->interface[to].packet_fd, frame);
 }
 
-/* The other way round.  A member that is paused gets the frame, too, and its kernel's answers wait
- * until it is resumed. */
+/* Delivers an external sandbox's frame to a member.  A paused member also gets it, but its kernel's
+ * replies wait until it resumes. */
 static void send_from_external(struct virtual_network *self, uint8_t from, uint8_t to,
                                struct ethernet_frame frame) {
     const struct network *ring = &self->host->sim.network;
@@ -155,8 +155,8 @@ static void send_on_link(struct virtual_network *self, uint8_t from, uint8_t to,
                          struct ethernet_frame frame) {
     struct network *ring = &self->host->sim.network;
 
-    /* Only a few frames become events.  The others travel `unreported`, as do the last
-     * ones of a node that has crashed. */
+    /* Only a sample of the frames become events.  The rest are sent as `unreported`, as are the
+     * last frames of a crashed node. */
     struct packet_summary summary = { .packets = 0 };
     const bool reported =
         ring->node[from].alive && traffic_sample_packet(&self->traffic, ring->now_us, from, to,
@@ -221,7 +221,6 @@ void virtual_network_deliver(struct virtual_network *self, uint8_t id, const str
 
 /* ---- faults ---- */
 
-/* Takes the carrier from an interface that is unplugged, or gives it back. */
 static void sync_carrier(struct virtual_network *self, uint8_t id) {
     struct virtual_interface *interface = &self->interface[id];
     const bool is_unplugged = set_has(self->host->sim.network.cuts.unplugged, id);
@@ -241,8 +240,8 @@ void virtual_network_sync_carriers(struct virtual_network *self) {
         sync_carrier(self, id);
 }
 
-/* Takes down the interfaces that a command with `ifdown` names, and brings those up again that are
- * no longer unplugged. */
+/* Takes down the interfaces named by an `ifdown` command, and brings up those that are no longer
+ * unplugged. */
 static void sync_interfaces(struct virtual_network *self, const struct command *command) {
     const struct network *ring = &self->host->sim.network;
     const bool is_ifdown_command = command->kind == COMMAND_UNPLUG && command->is_ifdown;

@@ -1,7 +1,8 @@
-/* The network between the sandboxes of a cluster.
+/* The virtual Ethernet between the sandboxes of a cluster.
  *
- * It carries their Ethernet frames over the ring's links, so every fault happens to real packets.
- * All calls need the cluster's lock, unless they say otherwise. */
+ * Frames are forwarded over the simulated links, so every network fault applies to real packets.
+ * All calls need the cluster's lock unless noted otherwise.
+ */
 #pragma once
 
 #include <stdbool.h>
@@ -21,9 +22,9 @@
 #include "systems/subject/trace/writes.h"
 
 struct virtual_interface {
-    int packet_fd;        /* the packet socket of its sandbox, owned; -1: none */
-    bool is_ifdown;       /* it has been taken down in this life */
-    bool is_carrier_down; /* its carrier has been taken away in this life */
+    int packet_fd;        /* the sandbox's packet socket, owned; -1: none */
+    bool is_ifdown;       /* taken down in the current incarnation */
+    bool is_carrier_down; /* carrier removed in the current incarnation */
 };
 
 struct virtual_network {
@@ -38,52 +39,53 @@ struct virtual_network {
     struct external_client external;
 };
 
-/* Sets up a zeroed network without any sandbox. */
+/* Initializes a zeroed network with no sandboxes attached. */
 void virtual_network_init(struct virtual_network *self, struct host *host,
                           struct impact_counter *impacts);
 
-/* Takes the names of ports, as traffic_init() does, before the first frame.  An application is
- * taken to use the first of them.  ERR_USAGE. */
+/* Sets the port labels (see traffic_init()).  Call before the first frame.  The application is
+ * assumed to use the first port.  ERR_USAGE. */
 enum err virtual_network_label_ports(struct virtual_network *self, const char *ports,
                                      struct err_info *info);
 
-/* Closes all sockets, once no other thread is left. */
+/* Closes all sockets.  Call only after all other threads have exited. */
 void virtual_network_close(struct virtual_network *self);
 
-/* Takes over the packet socket of a node that is not alive yet, or of CLIENT_EXTERNAL.  With -1 the
- * caller takes it back.  It needs no lock. */
+/* Takes ownership of the packet socket of a node that has not started yet, or of CLIENT_EXTERNAL.
+ * Passing -1 returns ownership to the caller.  Needs no lock. */
 void virtual_network_attach(struct virtual_network *self, uint8_t id, int packet_fd);
 
-/* Closes the socket of a member whose life ends, and forgets its connections. */
+/* Closes the socket of a member that goes down, and forgets its connections. */
 void virtual_network_detach(struct virtual_network *self, uint8_t id);
 
 /* Returns the packet socket of a member or of CLIENT_EXTERNAL, or -1. */
 int virtual_network_socket(const struct virtual_network *self, uint8_t id);
 
-/* Takes a frame that a member has sent, and puts it on the link to its receiver, or on all links if
- * it is not for one node.  None passes between two nodes of `separated`.  Returns false if there
- * was no frame. */
+/* Reads one frame from a member and sends it over the link to its receiver, or over all links if it
+ * is not unicast.  No frame passes between two nodes in `separated`.  Returns false if there was no
+ * frame. */
 bool virtual_network_forward(struct virtual_network *self, uint8_t from, struct node_set separated);
 
-/* Hands the members a frame of CLIENT_EXTERNAL or EXTERNAL_APP.  Returns false if there was none.
- */
+/* Forwards one frame from CLIENT_EXTERNAL or EXTERNAL_APP to the members.  Returns false if there
+ * was none. */
 bool virtual_network_forward_external(struct virtual_network *self, uint8_t from);
 
-/* Hands a frame that has arrived to a member. */
+/* Writes a frame that has arrived over a link to the member's sandbox. */
 void virtual_network_deliver(struct virtual_network *self, uint8_t id, const struct frame *frame);
 
-/* Takes the carrier from the members that are unplugged, and gives it back to the others. */
+/* Removes the carrier from unplugged members, and restores it for the others. */
 void virtual_network_sync_carriers(struct virtual_network *self);
 
-/* Call it after the ring has carried out a command about links or ports. */
+/* Updates the firewall, the interfaces and the external client's position.  Call after a link or
+ * port command has been applied. */
 void virtual_network_sync_links(struct virtual_network *self, const struct command *command);
 
-/* Is a link cut, or a port blocked? */
+/* Returns true if a link is cut or a port is blocked. */
 bool virtual_network_needs_heal(const struct virtual_network *self);
 
 /* Resets the TCP connections between two members. */
 void virtual_network_reset(struct virtual_network *self, uint8_t one, uint8_t other);
 
-/* Notes what the `reset` commands since the last round have found.  Those of one statement come
- * in one step, so they share a note. */
+/* Emits a note on the connections reset since the last call.  The `reset` commands of one statement
+ * arrive in one step, and so share a note. */
 void virtual_network_report_resets(struct virtual_network *self);

@@ -1,8 +1,9 @@
-/* Calls the actions of a real system's file, strikes and restarts its components, and has the
- * steps that run once done in the first node.
+/* Calls the actions of a real system's adapter, injects and repairs component faults, and runs the
+ * one-time setup steps on the first node.
  *
- * Each command gets an event for each of its nodes, also if it cannot be carried out, because the
- * player of a scenario waits for that. */
+ * Every command produces an event for each of its nodes, even if it cannot be executed, because the
+ * scenario runner waits for that event.
+ */
 #include "systems/node/actions.h"
 
 #include <signal.h>
@@ -45,13 +46,12 @@ static void send_request(struct actions *self, uint8_t node, const char *request
     (void)process_write_line(&self->host->node[node].process, line, strlen(line));
 }
 
-/* Emits the event of an action or a component with this line. */
 static void emit(struct actions *self, struct event *event, const char *line) {
     text_copy(event->custom_text, sizeof event->custom_text, line);
     network_emit(network_of(self), event);
 }
 
-/* Returns why nothing can be done in a node now, or NULL. */
+/* Returns why the node cannot execute anything now, or NULL. */
 static const char *unavailable_reason(const struct actions *self, uint8_t node) {
     if (!network_of(self)->node[node].alive)
         return "the node is down, and needs `revive` first";
@@ -89,7 +89,7 @@ static void begin_action(struct actions *self, uint8_t node, const char *name,
     emit(self, &event, "");
 }
 
-/* Ends the action that runs in a node.  Returns the event of that. */
+/* Ends the action running on `node`, and returns the emitted event. */
 static struct event end_action(struct actions *self, uint8_t node, enum action_stage stage,
                                int status, const char *line) {
     struct event event = action_event(self, node, self->node[node].running, stage);
@@ -118,7 +118,7 @@ static void call_action(struct actions *self, uint8_t node, const char *name,
 
 /* ---- restarts --------------------------------------------------------------------------- */
 
-/* The action goes on until its node has shut down and started again. */
+/* The action continues until its node has shut down and started again. */
 static void begin_restart(struct actions *self, uint8_t node, const char *line) {
     struct event event = action_event(self, node, self->node[node].running, ACTION_RESTARTS);
     emit(self, &event, "");
@@ -137,10 +137,10 @@ struct node_set actions_due_restarts(const struct actions *self) {
     return due;
 }
 
-/* ---- the steps that run once ------------------------------------------------------------ */
+/* ---- one-time setup steps ---- */
 
-/* Begins the step that is owed, if its time has come.  It has as long as the cluster has to start.
- */
+/* Starts the pending setup step, if it is due.  Its only deadline is the cluster's startup
+ * timeout. */
 static void begin_setup_step(struct actions *self) {
     const uint8_t first = set_first(self->nodes);
     if (!actions_has_pending_setup(self) || !network_is_running(network_of(self), first) ||
@@ -157,7 +157,7 @@ static void begin_setup_step(struct actions *self) {
                  SET_EMPTY, TIME_NEVER);
 }
 
-/* Goes on after the step whose end is this event. */
+/* Continues the startup after the setup step that ended with the event `end`. */
 static void end_setup_step(struct actions *self, const struct event *end) {
     if (system_event(end)->action_stage != ACTION_DONE) {
         struct text reason = text_init(self->failure.text, sizeof self->failure.text);
@@ -209,7 +209,6 @@ static void send_component_request(struct actions *self, uint8_t node, const cha
     send_request(self, node, text_temp("%s %d", request, (int)component));
 }
 
-/* Returns the news that such a change could not be made. */
 static enum component_change failure_of(enum component_change change) {
     if (change == COMPONENT_STOPPED)
         return COMPONENT_NOT_STOPPED;
@@ -256,7 +255,7 @@ static void on_exited(struct actions *self, uint8_t node, enum component compone
     emit(self, &event, stderr_tail.data);
 }
 
-/* Takes "NEWS PART NUMBER". */
+/* Handles "REPORT PART NUMBER". */
 static void on_component_report(struct actions *self, uint8_t node, const char *reply) {
     const enum component component = supervisor_component(reply);
     const char *last = strrchr(reply, ' ');
@@ -282,7 +281,7 @@ static void on_component_report(struct actions *self, uint8_t node, const char *
                        "the system has done that while it was paused");
 }
 
-/* Passes `revive` or `resume` on.  Only the supervisor knows whether there is something to do. */
+/* Forwards `revive` or `resume`.  Only the supervisor knows whether there is anything to do. */
 static void repair(struct actions *self, uint8_t node, enum command_kind kind) {
     if (!network_of(self)->node[node].alive || self->node[node].is_stopping)
         return;
@@ -291,7 +290,7 @@ static void repair(struct actions *self, uint8_t node, enum command_kind kind) {
         send_component_request(self, node, kind == COMMAND_REVIVE ? "revive" : "resume", i);
 }
 
-/* ---- what the cluster calls ------------------------------------------------------------- */
+/* ---- entry points ---- */
 
 void actions_start(struct actions *self, uint8_t node) {
     if (self->node[node].is_restarting)
@@ -329,7 +328,7 @@ void actions_handle_command(struct actions *self, uint8_t node, const struct com
         self->node[node].is_stopping = true;
 }
 
-/* Takes "ID STATUS LAST-LINE".  An action that has been given up on may still answer. */
+/* Handles "ID STATUS LAST-LINE".  An abandoned action may still reply. */
 static void on_ended(struct actions *self, uint8_t node, const char *arguments) {
     char *rest;
     if (strtol(arguments, &rest, 10) != self->node[node].id || self->node[node].running[0] == '\0')

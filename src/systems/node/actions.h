@@ -1,7 +1,8 @@
-/* The actions, the components and the steps that run once, in a running cluster.
+/* Runs adapter actions, component faults and one-time setup steps in a running cluster.
  *
- * It sends requests to each member's supervisor (supervisor.h), and makes events of the
- * answers. All calls need the cluster's lock; times are cluster time. */
+ * Sends requests to each member's supervisor (supervisor.h) and turns the replies into events.  All
+ * calls need the cluster's lock.  Times are cluster time.
+ */
 #pragma once
 
 #include <stdbool.h>
@@ -17,49 +18,51 @@
 #include "systems/subject/trace/commands.h"
 
 struct node_actions {
-    char running[ACTION_NAME_BYTES]; /* the action, or "" */
-    long id;                         /* by which its answer is known */
-    int64_t deadline_us;             /* then it is given up on; TIME_NEVER */
-    char result[EVENT_TEXT_BYTES];   /* the last line of its verb, during a restart */
-    bool has_started;                /* the start command of this life */
+    char running[ACTION_NAME_BYTES]; /* name of the running action, or "" */
+    long id;                         /* matches the reply to the request */
+    int64_t deadline_us;             /* may be TIME_NEVER */
+    char result[EVENT_TEXT_BYTES];   /* the verb's last output line, saved during a restart */
+    bool has_started;                /* the start command has run in this incarnation */
     bool is_stopping;
     bool is_restarting; /* the action's verb has succeeded; see action_restarts_node() */
 };
 
 struct actions {
     struct host *host;     /* borrowed */
-    struct node_set nodes; /* that have a supervisor */
-    /* The steps that have not succeeded yet. */
+    struct node_set nodes; /* the nodes that have a supervisor */
+    /* One-time setup steps that have not succeeded yet. */
     bool is_before_start_pending, is_after_start_pending;
     int server_stop_signal;
     long last_id;
     struct node_actions node[NODES_MAX];
 
-    /* News for the owner, who clears them. */
-    bool has_finished_action;     /* an action has ended, which may have lost writes */
+    /* Outputs for the owner, which clears them. */
+    bool has_finished_action;     /* an action has ended, and may have caused lost writes */
     struct err_info failure;      /* why the cluster cannot start, or "" */
-    struct node_set to_shut_down; /* for the restart that their action ends with */
+    struct node_set to_shut_down; /* nodes whose action ends with a restart */
 };
 
-/* No node runs yet.  The host has the header. */
+/* Initializes `self` before any node runs.  host->header must be set. */
 void actions_init(struct actions *self, struct host *host, const struct system_config *config);
 
-/* Call these when a node's life has begun, and when it ends. */
+/* Call these when a node starts and when it goes down. */
 void actions_start(struct actions *self, uint8_t node);
 void actions_stop(struct actions *self, uint8_t node);
-/* Does the part of any command that concerns this node's actions or components. */
+/* Applies the part of `command` that concerns the actions or components of `node`. */
 void actions_handle_command(struct actions *self, uint8_t node, const struct command *command);
-/* Takes a line from a member.  Returns false if it is not from its supervisor. */
+/* Handles a line from a member.  Returns false if it is not from the member's supervisor. */
 bool actions_handle_line(struct actions *self, uint8_t node, const char *line);
-/* Does what is due ten times a second, with at most two events. */
+/* Starts setup steps and enforces deadlines, emitting at most two events.  Call ten times a
+ * second. */
 void actions_tick(struct actions *self);
 
-/* Returns the nodes that have shut down for an action, and that the owner has to start again. */
+/* Returns the nodes that have shut down for an action and that the owner must restart. */
 struct node_set actions_due_restarts(const struct actions *self);
 
-/* Has a step that runs once yet to succeed?  Until then all members count as `starting`. */
+/* Returns true until all one-time setup steps have succeeded.  Until then all members count as
+ * `starting`. */
 static inline bool actions_has_pending_setup(const struct actions *self) {
     return self->is_before_start_pending || self->is_after_start_pending;
 }
-/* Adds which step that is.  Returns the node that runs it. */
+/* Appends a description of the pending setup step.  Returns the node that runs it. */
 uint8_t actions_describe_start(const struct actions *self, struct text *out);

@@ -1,7 +1,8 @@
-/* Finds, pauses and kills the processes of a member's manager or server.
+/* Finds the processes of a component by scanning /proc.
  *
- * The manager is the processes whose command line has its text.  The server also has their
- * descendants, such as the backends of PostgreSQL, which would go on serving without their parent.
+ * The manager consists of the processes whose command line contains its substring.  The server also
+ * includes their descendants, such as PostgreSQL's backends, which would keep serving without their
+ * parent.
  */
 #include "systems/node/components.h"
 
@@ -22,8 +23,8 @@
 enum { PIDS_MAX = 4096, COMMAND_LINE_BYTES = 8192 };
 #define KILL_WAIT_NS NS_PER_S
 
-/* The processes of a component that have been sent SIGSTOP.  The supervisor may be frozen at any
- * point, so a process is listed before it is counted, and counted before it is stopped. */
+/* The processes of a component that were sent SIGSTOP.  The supervisor may be frozen at any point,
+ * so a pid is stored before it is counted, and counted before it is stopped. */
 struct pid_list {
     atomic_int count;
     pid_t pid[PIDS_MAX];
@@ -32,7 +33,7 @@ struct pid_list {
 struct components {
     const char *text[COMPONENT_COUNT];
     struct pid_list paused[COMPONENT_COUNT];
-    struct pid_list stopping[COMPONENT_COUNT]; /* those of the last graceful shutdown */
+    struct pid_list stopping[COMPONENT_COUNT]; /* the processes of the last graceful shutdown */
 };
 
 struct components *components_open(const char *manager, const char *server) {
@@ -45,10 +46,10 @@ struct components *components_open(const char *manager, const char *server) {
     return self;
 }
 
-/* ---- which processes they are ----------------------------------------------------------- */
+/* ---- finding processes ---- */
 
-/* Reads the command line of a process, with blanks between its words.  Returns false if it has
- * none, which is so once it has ended. */
+/* Reads the command line of a process, with blanks between the arguments.  Returns false if it is
+ * empty, as it is after the process has exited. */
 static bool read_command_line(pid_t pid, char line[static COMMAND_LINE_BYTES]) {
     const int fd = open(text_temp("/proc/%ld/cmdline", (long)pid), O_RDONLY | O_CLOEXEC);
     const ssize_t length = fd >= 0 ? read(fd, line, COMMAND_LINE_BYTES - 1) : -1;
@@ -81,7 +82,8 @@ static enum component component_of(const struct components *self, pid_t pid) {
     return component;
 }
 
-/* Does the process belong to the component, and descend from us other than through `exempt_pid`? */
+/* Returns true if the process belongs to the component and descends from us, other than through
+ * exempt_pid. */
 static bool belongs_to_component(const struct components *self, enum component component,
                                  pid_t exempt_pid, struct process_info process) {
     enum component nearest = component_of(self, process.pid);
@@ -142,7 +144,7 @@ int components_pause(struct components *self, enum component component, pid_t ex
     if (proc == NULL)
         return -1;
 
-    /* A process may have forked just before its signal, so this looks until it finds no more. */
+    /* A process may have forked just before its signal, so rescan until no more are found. */
     for (int before = -1; before != pid_list->count; rewinddir(proc)) {
         before = pid_list->count;
         for (struct process_info seen; pid_list->count < PIDS_MAX && process_next(proc, &seen);) {
@@ -161,7 +163,7 @@ int components_pause(struct components *self, enum component component, pid_t ex
 }
 
 int components_kill(struct components *self, enum component component, pid_t exempt_pid) {
-    /* All are stopped before the first dies, or the others might react to that. */
+    /* Stop all processes before killing any, so that none can react. */
     const int count = components_pause(self, component, exempt_pid);
     struct pid_list *pid_list = &self->paused[component];
     signal_and_clear(pid_list, SIGKILL);

@@ -1,7 +1,8 @@
 /* Finds, pauses and kills the processes of a member's manager or server.
  *
- * Only the supervisor does that, and only to its descendants.  The first process shares the memory,
- * so that it can thaw the node without waking what has been paused.  Only for Linux. */
+ * Only the supervisor does this, and only to its descendants.  The sandbox's init process shares
+ * the state, so that it can thaw the node without resuming paused components.  Linux only.
+ */
 #pragma once
 
 #include <stdbool.h>
@@ -9,37 +10,39 @@
 
 #include "systems/subject/trace/component.h"
 
-/* Environment variables with the texts by which the components' command lines are known. */
+/* Environment variables with the substrings that identify each component's command line. */
 #define MEMBER_MANAGER_VARIABLE "RINGLEADER_MANAGER"
 #define MEMBER_SERVER_VARIABLE "RINGLEADER_SERVER"
 
 struct components;
 
-/* Call this before the supervisor is forked.  The texts are borrowed, and may be "".  Returns NULL
- * with errno if there is no memory; that is never freed. */
+/* Allocates the shared state, which is never freed.  Call before forking the supervisor.  The
+ * strings are borrowed and may be "".  Returns NULL and sets errno on failure. */
 struct components *components_open(const char *manager, const char *server);
 
-/* In these four, the process `exempt_pid` and its descendants do not count; it may be 0. */
+/* The next four functions ignore the process exempt_pid (0 for none) and its descendants. */
 
-/* Sends a component SIGSTOP.  Returns the number of its processes, or -1 if /proc is not the
- * sandbox's own. */
+/* Sends SIGSTOP to a component.  Returns its number of processes, or -1 if the sandbox has no /proc
+ * of its own. */
 int components_pause(struct components *self, enum component component, pid_t exempt_pid);
-/* Likewise with SIGKILL.  It waits up to a second for them to let go of their ports and files. */
+/* Like components_pause(), but sends SIGKILL and waits up to a second for the processes to release
+ * their ports and files. */
 int components_kill(struct components *self, enum component component, pid_t exempt_pid);
-/* Begins a graceful shutdown: those of its processes whose parent is none of them get the signal,
- * and all get SIGCONT.  Returns as components_pause(). */
+/* Starts a graceful shutdown: sends the signal to the component's top-level processes, and SIGCONT
+ * to all.  Returns the same as components_pause(). */
 int components_stop(struct components *self, enum component component, pid_t exempt_pid,
                     int signal_number);
-/* Has the component a process? */
+/* Returns true if the component has at least one process. */
 bool components_exist(const struct components *self, enum component component, pid_t exempt_pid);
 
-/* Is any of the processes left that components_stop() has found? */
+/* Returns true if any process found by components_stop() still exists. */
 bool components_are_stopping(const struct components *self, enum component component);
 
-/* Is any of the processes left that components_pause() has stopped? */
+/* Returns true if any process stopped by components_pause() still exists. */
 bool components_are_paused(const struct components *self, enum component component);
-/* Sends them SIGCONT, and forgets them. */
+/* Sends SIGCONT to the paused processes and forgets them. */
 void components_resume(struct components *self, enum component component);
 
-/* For the first process: sends SIGCONT to all others in the sandbox, except those. */
+/* Sends SIGCONT to all other processes in the sandbox, except paused components.  Called by the
+ * init process. */
 void components_thaw(const struct components *self);

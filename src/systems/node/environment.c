@@ -1,5 +1,6 @@
-/* Makes the environment of a member.  The copies of a service and the nodes of its store are two
- * groups, and each is told only of its own nodes: a store would count the copies as voters. */
+/* Builds the environment of a member.  The instances of a service and the nodes of its store are
+ * separate groups, and each sees only its own nodes, because a store would count the instances as
+ * voters. */
 #include "systems/node/environment.h"
 
 #include <stdlib.h>
@@ -35,7 +36,7 @@ void environment_add(struct text *out, const char *name, const char *value) {
     text_add_char(out, '\0');
 }
 
-/* Adds a variable with the host names of these nodes.  Even an empty one is set, or it would be
+/* Adds a variable with the host names of `nodes`.  It is set even if empty, so that it is not
  * inherited. */
 static void add_hosts(struct text *out, const char *name, const struct trace_header *header,
                       struct node_set nodes) {
@@ -53,7 +54,7 @@ static void add_command(struct text *out, const char *name, const char *command,
     environment_add(out, name, whole.data);
 }
 
-/* Adds the addresses of these nodes with commas between them, and each with the text `port`. */
+/* Adds the addresses of `nodes`, separated by commas, each followed by `port`. */
 static void add_addresses(struct node_set nodes, const char *port, size_t length,
                           struct text *out) {
     for (uint8_t i = 0; i < NODES_MAX; i++) {
@@ -96,12 +97,11 @@ static void add_patterns(const struct system_setup *setup, struct text *out) {
     for (size_t i = 0; i < COUNT_OF(patterns); i++)
         environment_add(out, member_pattern_variables[i], patterns[i]);
 
-    /* Its output is a terminal only so that it comes at once. */
+    /* The output is a terminal only to disable buffering. */
     environment_add(out, "TERM", "dumb");
     environment_add(out, "NO_COLOR", "1");
 }
 
-/* Adds what a copy of a service and the application have in common. */
 static void add_instance_variables(const struct trace_header *header,
                                    const struct system_config *config, uint8_t entry_node,
                                    const char *shared, struct text *out) {
@@ -119,7 +119,6 @@ static void add_instance_variables(const struct trace_header *header,
     add_expanded(config->variables, store, entry_node, shared, out);
 }
 
-/* Adds the variables that are the same in every sandbox. */
 static void add_run_variables(const struct trace_header *header, const char *shared,
                               struct text *out) {
     const struct system_setup *setup = system_setup(header);
@@ -145,7 +144,7 @@ static void add_user_jobs(const struct system_config *config, struct text *out) 
     text_add_char(out, '\0');
 }
 
-/* Adds the copies of those configuration files that have no scope, or one with this node. */
+/* Adds the paths of the configuration files that have no scope or whose scope includes `node`. */
 static void add_node_config_files(const char *arguments, const char *paths, uint8_t node,
                                   struct text *out) {
     const char *arguments_end = arguments + strlen(arguments), *paths_end = paths + strlen(paths);
@@ -163,7 +162,7 @@ static void add_node_config_files(const char *arguments, const char *paths, uint
     }
 }
 
-/* Adds the variables for all verbs of a system's file.  None of them must ever be inherited. */
+/* Adds the variables for all verbs of an adapter.  None of them may ever be inherited. */
 static void add_adapter_variables(const struct trace_header *header,
                                   const struct system_config *config, uint8_t node,
                                   struct text *out) {

@@ -1,4 +1,4 @@
-/* Passes requests for fencing from a member's commands to ringleader, and the answers back. */
+/* Relays fencing requests from a member's commands to ringleader, and the replies back. */
 #include "systems/node/fence_socket.h"
 
 #ifdef __linux__
@@ -23,7 +23,7 @@ bool fence_socket_open(struct fence_socket *self) {
     return self->is_listening;
 }
 
-/* Returns true once the request is whole: at the end of a line, of the input or of the buffer. */
+/* Returns true once the request is complete: at a newline, at EOF, or when the buffer is full. */
 static bool read_request(struct fence_caller *caller) {
     const ssize_t count = read(caller->fd, caller->request + caller->length,
                                sizeof caller->request - 1 - caller->length);

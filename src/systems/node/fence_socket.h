@@ -1,18 +1,19 @@
-/* The socket on which a member's commands ask for fencing.
+/* The socket on which a member's commands request fencing.
  *
- * It belongs to the member's first process, which only passes lines on.  It reports a request as
- * "fence CALLER REQUEST", and ringleader answers with "fence CALLER ANSWER" (fencing.h). */
+ * The member's init process owns it and only relays lines.  It reports a request as "fence CALLER
+ * REQUEST", and ringleader replies with "fence CALLER REPLY" (fencing.h).
+ */
 #pragma once
 
 #include <stdbool.h>
 #include <stddef.h>
 
 #define FENCE_PREFIX "fence "
-/* An environment variable: the name of the socket, in the abstract namespace of the node. */
+/* Environment variable with the socket's name in the node's abstract namespace. */
 #define FENCE_SOCKET_VARIABLE "FENCE_SOCKET"
 #define FENCE_SOCKET_NAME "ringleader-fence"
 
-enum { FENCE_CALLERS_MAX = 16 }; /* in one node; more wait in the kernel */
+enum { FENCE_CALLERS_MAX = 16 }; /* per node; further callers wait in the listen queue */
 
 struct fence_caller {
     bool is_connected, has_request;
@@ -21,16 +22,16 @@ struct fence_caller {
     size_t length;
 };
 
-/* It begins as zeroes, and then does nothing. */
+/* A zeroed struct is inactive. */
 struct fence_socket {
     bool is_listening;
     int listener;
     struct fence_caller caller[FENCE_CALLERS_MAX];
 };
 
-/* Opens the socket.  False: see errno.  All of this is only for Linux. */
+/* Opens the socket.  Returns false and sets errno on failure.  This module is Linux only. */
 bool fence_socket_open(struct fence_socket *self);
-/* Reports the requests that have come.  It never waits. */
+/* Reports new requests to ringleader, without blocking. */
 void fence_socket_serve(struct fence_socket *self);
-/* Takes "CALLER ANSWER". */
+/* Sends the reply in "CALLER REPLY" to that caller. */
 void fence_socket_reply(struct fence_socket *self, const char *arguments);

@@ -1,4 +1,4 @@
-/* Reads, queues and answers requests for fencing: "ACTION NODE [DELAY_MS]". */
+/* Parses, queues and replies to fencing requests: "ACTION NODE [DELAY_MS]". */
 #include "systems/node/fencing.h"
 
 #include <stdlib.h>
@@ -34,7 +34,7 @@ void fencing_reply(struct fencing *self, const struct fence_request *request) {
     reply(self, request, self->host->sim.network.node[request->target].alive ? "on" : "off");
 }
 
-/* Reads the words of a request.  The action of `status` is FENCE_ACTION_COUNT. */
+/* Parses a request.  `status` is represented by FENCE_ACTION_COUNT. */
 static bool parse_request(const struct host *host, const char *arguments,
                           struct fence_request *out) {
     const struct network *ring = &host->sim.network;
@@ -101,7 +101,7 @@ bool fencing_begin(struct fencing *self, struct fence_request *out) {
         self->count--;
         memmove(self->request, self->request + 1, (size_t)self->count * sizeof *out);
         if (!out->is_delayed && !has_caller(self, out))
-            continue; /* it has lost a fence race */
+            continue; /* the requester lost a fence race */
 
         struct event event;
         system_event_make(&event, ring->now_us, SYSTEM_EVENT_FENCE, out->target);

@@ -1,5 +1,5 @@
-/* How long the first leader has to last.  Every run pays for that time, so it is short, and grows
- * only when the cluster has shown that its leaders come and go. */
+/* Decides how long the first leader must last.  Every run waits that long, so the time starts short
+ * and grows only if leaders flap. */
 #include "systems/node/first_leader.h"
 
 #include "core/base/node.h"
@@ -21,7 +21,7 @@ void first_leader_observe(struct first_leader *self, uint8_t node, uint32_t term
     if (node == self->node && (term == self->term || node == NODE_NONE))
         return;
 
-    /* The next one has to last twice as long as any before it. */
+    /* The next leader must last twice as long as any earlier one. */
     if (self->node != NODE_NONE) {
         self->flap_count++;
         self->required_us =

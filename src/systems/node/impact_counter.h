@@ -1,5 +1,5 @@
-/* Collects what faults do to each member (systems/subject/trace/impact.h), and makes few events of
- * it: the first at once, and then one a second. */
+/* Counts the effects of faults on each member (systems/subject/trace/impact.h), and reports them as
+ * rate-limited events: the first immediately, then one per second. */
 #pragma once
 
 #include <stdbool.h>
@@ -9,18 +9,18 @@
 #include "core/network/network.h"
 #include "systems/subject/trace/impact.h"
 
-/* It begins all zero. */
+/* Initialize to zero. */
 struct impact_counter {
     bool has_pending;
     struct impact_tally {
-        uint32_t count; /* that no event has told yet */
+        uint32_t count; /* not yet reported */
         int64_t due_us; /* the earliest time for the next event */
     } tally[NODES_MAX][IMPACT_COUNT];
 };
 
 void impact_counter_add(struct impact_counter *self, uint8_t node, enum impact impact,
                         uint64_t count);
-/* Takes a member's line "impact NAME COUNT".  Returns false for any other line. */
+/* Handles a member's line "impact NAME COUNT".  Returns false for any other line. */
 bool impact_counter_handle_line(struct impact_counter *self, uint8_t node, const char *line);
 /* Emits one SYSTEM_EVENT_IMPACT.  Returns false if none is due. */
 bool impact_counter_emit(struct impact_counter *self, struct network *ring);

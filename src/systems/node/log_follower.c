@@ -1,4 +1,5 @@
-/* A line gets the cluster time at which it is read, so no clock or time zone of a node matters. */
+/* Tails the members' logs.  A line gets the cluster time at which it is read, so a node's clock and
+ * time zone do not matter. */
 #include "systems/node/log_follower.h"
 
 #include <ctype.h>
@@ -18,8 +19,9 @@
 #include "systems/subject/trace/setup.h"
 
 enum {
-    CHUNK_BYTES = 32 * 1024, /* of each log are read in one poll; packets wait meanwhile */
-    BACKLOG_BYTES_MAX = 32 * CHUNK_BYTES, /* older lines are skipped, since their time is lost */
+    CHUNK_BYTES = 32 * 1024, /* read from each log per poll; packet forwarding waits meanwhile */
+    /* A larger backlog is skipped, since its times would be wrong. */
+    BACKLOG_BYTES_MAX = 32 * CHUNK_BYTES,
 };
 
 static int64_t now_us(const struct log_follower *self) {
@@ -39,7 +41,7 @@ static bool has_address(const char *text, uint8_t node) {
     return false;
 }
 
-/* Returns the other node that a line is about, or NODE_NONE if it does not tell. */
+/* Returns the other node that a line mentions, or NODE_NONE if that is unclear. */
 static uint8_t find_peer(const struct host *host, uint8_t writer, const struct line_match *match) {
     char name[64];
     text_copy(name, sizeof name, match->peer);
@@ -111,7 +113,7 @@ static void handle_line(struct log_follower *self, uint8_t id, const char *line,
     struct line_match match;
     self->out_of_memory |= !line_matcher_match(self->matcher, line, length, &match);
 
-    /* The rules are those of a service's store, and not of its copies. */
+    /* The rules apply to a service's store, not to its instances. */
     if (match.class != MATCH_NONE && set_has(header_system_nodes(&self->files->host->header), id)) {
         add_match(self, id, &match);
         node->tail_count = 0;
@@ -121,7 +123,7 @@ static void handle_line(struct log_follower *self, uint8_t id, const char *line,
     }
 }
 
-/* Reads the next piece of a log without its secrets, and returns its length. */
+/* Reads the next chunk of a log with secrets redacted, and returns its length. */
 static size_t read_chunk(struct scanned_log *log, char chunk[CHUNK_BYTES]) {
     struct stat status;
     if (stat(log->path, &status) != 0 || status.st_size <= log->followed_offset)
@@ -141,8 +143,8 @@ static size_t read_chunk(struct scanned_log *log, char chunk[CHUNK_BYTES]) {
     return length > 0 ? (size_t)length : 0;
 }
 
-/* Takes the complete lines of the next piece.  Of a line that fills a piece, the rest is skipped:
- * it might begin in the middle of a password. */
+/* Handles the complete lines of the next chunk.  If a line fills the chunk, its remainder is
+ * skipped, because it might start in the middle of a password. */
 static void follow(struct log_follower *self, uint8_t node, struct scanned_log *log) {
     char chunk[CHUNK_BYTES];
     const char *at = chunk, *end = chunk + read_chunk(log, chunk);
@@ -161,7 +163,7 @@ static void follow(struct log_follower *self, uint8_t node, struct scanned_log *
     log->followed_offset += at - chunk;
 }
 
-/* ---- the interface ---- */
+/* ---- entry points ---- */
 
 enum err log_follower_open(struct log_follower *self, struct log_scanner *files, const char *system,
                            struct err_info *info) {

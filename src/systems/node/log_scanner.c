@@ -1,4 +1,4 @@
-/* Searches the growing logs of a cluster for a text, a piece at a time. */
+/* Searches the growing logs of a cluster for a string, one chunk at a time. */
 #include "systems/node/log_scanner.h"
 
 #include <dirent.h>
@@ -26,8 +26,8 @@
 #include "systems/subject/trace/setup.h"
 
 enum {
-    CHUNK_BYTES = 32 * 1024, /* read at once; packets wait meanwhile */
-    CONTEXT_BYTES = 60,      /* of a line are quoted before the text */
+    CHUNK_BYTES = 32 * 1024, /* packet forwarding waits while a chunk is read */
+    CONTEXT_BYTES = 60,      /* quoted before the match */
 };
 
 /* ---- the files ---- */
@@ -75,7 +75,6 @@ void log_scanner_find_files(struct log_scanner *self) {
     closedir(entries);
 }
 
-/* Notes how long all logs are now. */
 static void record_offsets(struct log_scanner *self, bool is_start) {
     self->may_resume = false;
     log_scanner_find_files(self);
@@ -104,9 +103,9 @@ void log_scanner_trimmed(struct log_scanner *self, uint8_t node) {
     self->node[node].has_gap = true;
 }
 
-/* ---- a search ---- */
+/* ---- searching ---- */
 
-/* A search that repeats the last one goes on behind the line which that has found. */
+/* A search that repeats the previous one resumes after the line that it found. */
 static void begin_search(struct log_scanner *self, const struct command *search) {
     const struct system_command *fields = system_command(search);
     const bool is_onward = fields->search_span == SEARCH_ONWARD;
@@ -134,7 +133,7 @@ void log_scanner_command(struct log_scanner *self, const struct command *command
         record_offsets(self, false);
 }
 
-/* Adds the line of piece[0, length) in which `match` lies.  Returns the offset of its end. */
+/* Appends the line of chunk[0, length) that contains `match`.  Returns the offset of its end. */
 static size_t quote_line(const char *chunk, size_t length, const char *match, struct text *out) {
     const char *begin = match, *end = match;
     while (begin > chunk && begin[-1] != '\n')
@@ -153,7 +152,7 @@ static size_t quote_line(const char *chunk, size_t length, const char *match, st
     return (size_t)(end - chunk);
 }
 
-/* Searches the next piece of a log.  Returns SEARCH_PENDING if there is more to be read. */
+/* Searches the next chunk of a log.  Returns SEARCH_PENDING if there is more to read. */
 static enum search_result scan(struct scanned_log *log, const char *needle, struct text *line) {
     char chunk[CHUNK_BYTES];
     const int file = open(log->path, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
@@ -163,7 +162,7 @@ static enum search_result scan(struct scanned_log *log, const char *needle, stru
     const ssize_t length = pread(file, chunk, sizeof chunk, log->next_offset);
     const char *match = length > 0 ? memmem(chunk, (size_t)length, needle, strlen(needle)) : NULL;
 
-    /* The text is sought in the log as it is, but its line is quoted without secrets. */
+    /* Search the raw log, but quote the line with secrets redacted. */
     const bool is_read = match != NULL
                              ? redact_pread(file, chunk, (size_t)length, log->next_offset) == length
                              : length >= 0;
@@ -176,13 +175,12 @@ static enum search_result scan(struct scanned_log *log, const char *needle, stru
         return SEARCH_FOUND;
     }
 
-    /* The end is read again, because the text may begin in it. */
+    /* Overlap the chunks, because a match may straddle the boundary. */
     if (length > SEARCH_TEXT_BYTES + CONTEXT_BYTES)
         log->next_offset += length - (SEARCH_TEXT_BYTES + CONTEXT_BYTES);
     return length == CHUNK_BYTES ? SEARCH_PENDING : SEARCH_ABSENT;
 }
 
-/* The same for all logs of a node. */
 static enum search_result scan_node(struct log_scanner *self, uint8_t node, struct text *line) {
     struct node_logs *logs = &self->node[node];
     bool has_more = false;

@@ -1,26 +1,29 @@
-/* The first process in a member's sandbox, and `ringleader exec`.  A "member" is one node of a
- * real system, such as etcd, in Linux namespaces of its own.
+/* The init process of a member's sandbox, and `ringleader exec`.  A member is one node of a real
+ * system, such as etcd, in its own Linux namespaces.
  *
- * This process is PID 1 there, so kill(-1) reaches just the sandbox.  It runs four "jobs", which
- * are shell commands: the service itself (JOB_START), one that prints the member's state, a
- * client that writes the numbers it is given, and one that reads them back.  It takes requests
- * from ringleader on stdin (freeze, thaw, shutdown, disk, clock, write, read), and reports on
- * stdout (state, state-fails, wrote, complaint, client-exits, client-silent, found, read, note,
- * warning, error).  Times are real time.
+ * This process is PID 1 there, so kill(-1) reaches only the sandbox.  It reads requests from
+ * ringleader on stdin and writes reports to stdout.  Times are real time.  It runs these jobs,
+ * which are shell commands:
  *
- * A fifth job may look numbers up: the request is `lookup`, and the report `looked-up`.  The
- * outside client has only that job and the writing one.  A sixth reads the member's own copy of the
- * data: the request is `replica`, and the reports are `replica-line`, and then `replica-done` or
- * `replica-fails`.
+ *     job          purpose                      request  reports
+ *     JOB_START    the service itself
+ *     JOB_STATE    prints the member's state             state, state-fails
+ *     JOB_WRITE    writes the given numbers     write    wrote, complaint, client-silent
+ *     JOB_READ     reads all numbers back       read     found, read
+ *     JOB_LOOKUP   looks up single numbers      lookup   looked-up
+ *     JOB_REPLICA  reads this member's replica  replica  replica-line, -done, -fails
  *
- * A copy of the user's service has only the first job.  That starts on the request `begin`, and
- * again whenever it has ended.  Its output is read here (instance_output.h), and `waits` and
- * `answered` tell whether it waits for its store.  The output of one's own system is read in the
- * same way, if there are patterns for its work.
+ * Other requests are freeze, thaw, shutdown, disk and clock.  Other reports are client-exits, note,
+ * warning and error.  The external client has only JOB_WRITE and JOB_LOOKUP.
  *
- * The sandbox of the user's application has no jobs.  It runs the application's processes
- * (app_processes.h), perhaps with requests beside them (requests.h).  It reports `waits` and
- * `answered`, too, and `intermediary NAME` for a pooler among them.
+ * An instance of the user's service has only JOB_START, which starts on the request `begin` and is
+ * restarted whenever it exits.  Its output is read here (instance_output.h), and `waits` and
+ * `answered` report whether it is blocked on its store.  The output of a user-defined system is
+ * read the same way if it has work patterns.
+ *
+ * The application's sandbox has no jobs.  It runs the application's processes (app_processes.h) and
+ * optionally requests (requests.h).  It also reports `waits` and `answered`, and `intermediary
+ * NAME` if it finds a connection pooler.
  */
 #include "systems/node/member.h"
 
@@ -80,23 +83,23 @@ const char *const member_pattern_variables[] = { "RINGLEADER_WORKS", "RINGLEADER
 #include <sys/ioctl.h>
 
 #define TICK_US (50 * US_PER_MS)
-#define RESTART_US (200 * US_PER_MS)       /* of a state command or a client that has ended */
-#define STATE_EXPIRY_US (3 * US_PER_S)     /* of silence: the state is `unknown` */
-#define SILENCE_TIMEOUT_US (15 * US_PER_S) /* a silent state command is then killed */
+#define RESTART_US (200 * US_PER_MS)       /* delay before restarting a state command or a client */
+#define STATE_EXPIRY_US (3 * US_PER_S)     /* after this much silence the state is `unknown` */
+#define SILENCE_TIMEOUT_US (15 * US_PER_S) /* after this much silence a state command is killed */
 
 static const char process_name[] = "ringleader-node";
 
 struct job {
     char *command;   /* NULL: none */
-    pid_t pid;       /* and its group; 0: it does not run */
+    pid_t pid;       /* also its process group; 0: not running */
     bool has_exited; /* with `status`; its output may still be unread */
     int status;
-    bool is_silent;        /* a client owes an answer for too long, and ringleader knows */
-    bool has_output;       /* since it was started */
-    int64_t since_us;      /* it was started, got a request, wrote a line or ended */
-    struct process io;     /* only its pipes and their buffers */
-    struct process errors; /* see captures_stderr(): its stderr, which we copy to the log */
-    struct stderr_tail stderr_tail; /* of that, since its last answer */
+    bool is_silent;                 /* the client's reply is overdue, and this was reported */
+    bool has_output;                /* since it was started */
+    int64_t since_us;               /* last start, request, output line or exit */
+    struct process io;              /* only its pipes and their buffers */
+    struct process errors;          /* its stderr, if captures_stderr(); copied to the log */
+    struct stderr_tail stderr_tail; /* since its last reply */
 };
 
 struct member_process {
@@ -106,31 +109,31 @@ struct member_process {
     struct member_clock clock;
     struct fence_socket fencing;
     int64_t now_us;
-    int64_t state_expires_us;                      /* when the last state is too old */
-    char state[200];                               /* the newest, until it is passed on … */
-    int64_t next_state_report_us;                  /* … which is not before this */
-    bool is_frozen, is_stopping, is_write_pending; /* writes: an answer is owed */
-    bool is_lookup_pending;                        /* the answer to a lookup is owed */
-    bool has_supervisor;                           /* it stands in for the service (supervisor.h) */
+    int64_t state_expires_us;
+    char state[200]; /* the newest state, until it is reported */
+    int64_t next_state_report_us;
+    bool is_frozen, is_stopping, is_write_pending;
+    bool is_lookup_pending;
+    bool has_supervisor; /* JOB_START runs the supervisor instead of the service (supervisor.h) */
     struct supervisor_commands supervised;
-    bool unlocks_folder[JOB_COUNT]; /* it may write in the current folder, unlike the rest */
+    bool unlocks_folder[JOB_COUNT]; /* only this job may write to the current folder */
 
-    bool reads_output; /* of JOB_START, through `output` */
+    bool reads_output; /* the output of JOB_START is read through `output` */
 
-    /* Only for a copy of a service. */
+    /* Only for a service instance. */
     bool is_instance, is_app;
-    int64_t begin_us; /* when its service is to be started; TIME_NEVER */
+    int64_t begin_us; /* when to start the service, or TIME_NEVER */
     struct instance_output output;
     struct blocked_socket blocked_socket;
 
-    /* Only for the application, which has `blocked_socket`, too. */
+    /* Only for the application, which also uses `blocked_socket`. */
     struct app_processes app;
     struct requests requests;
     struct intermediary intermediary;
 };
 
-/* What is watched: each job, where the service stands for its disk's listener, then our stdin, and
- * then the output of a copy. */
+/* Poll slots: one per job (the slot of JOB_START holds the disk listener), then our stdin, then the
+ * output of an instance. */
 enum { WATCH_STDIN = JOB_COUNT, WATCH_OUTPUT, WATCH_COUNT = WATCH_OUTPUT + INSTANCE_STREAMS };
 
 /* Waits for a child to end, and returns its status as a shell reports it. */
@@ -141,7 +144,6 @@ static int wait_for(pid_t pid) {
     return process_shell_status(status);
 }
 
-/* Writes `word` and the beginning of a line that a job should not have printed. */
 static void put_stray_line(int fd, const char *prefix, const char *line) {
     struct text shown = text_local(200);
     redact_add(&shown, line, strlen(line));
@@ -150,27 +152,27 @@ static void put_stray_line(int fd, const char *prefix, const char *line) {
 
 /* ---- jobs ------------------------------------------------------------------------------- */
 
-/* Does this job run all the time, and answer the numbers that it gets? */
+/* Returns true for a job that runs continuously and replies to each number that it is sent. */
 static bool is_client(enum member_job kind) {
     return kind == JOB_WRITE || kind == JOB_LOOKUP;
 }
 
-/* Does this job's stderr pass through us, so that we can tell why it fails? */
+/* Returns true if the job's stderr passes through us, so that we can report why it fails. */
 static bool captures_stderr(enum member_job kind) {
     return is_client(kind) || kind == JOB_STATE || kind == JOB_REPLICA;
 }
 
-/* Does this job run only on request, and fetch all numbers? */
+/* Returns true for a job that runs only on request and fetches all numbers. */
 static bool is_read(enum member_job kind) {
     return kind == JOB_READ || kind == JOB_REPLICA;
 }
 
-/* Starts a job in a shell, in a group of its own, with pipes for its stdin and stdout.  Only
- * the stdin of those that get numbers stays open.  If that fails, the member exits. */
+/* Starts a job in a shell, in its own process group, with pipes for stdin and stdout.  Stdin stays
+ * open only for jobs that get requests.  On failure the member exits. */
 static void start_job(struct member_process *self, enum member_job kind) {
     struct job *job = &self->job[kind];
     int in[2], out[2], errors[2] = { -1, STDERR_FILENO };
-    /* The service gets a socket in place of a pipe, because only that can carry a descriptor. */
+    /* The service gets a socket instead of a pipe, because only a socket can pass a descriptor. */
     const int made = kind == JOB_START ? socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, in)
                                        : pipe2(in, O_CLOEXEC);
     const bool has_pipes = made == 0 && pipe2(out, O_CLOEXEC) == 0 &&
@@ -184,7 +186,7 @@ static void start_job(struct member_process *self, enum member_job kind) {
         if (self->unlocks_folder[kind])
             mounts_unlock_current_folder_privately();
 
-        /* The service sends us its disk's listener, and all its output is its log. */
+        /* The service sends us its disk listener.  All its output goes to its log. */
         if (kind == JOB_START) {
             (void)sandbox_send_fd(in[0], disk_intercept());
             if (self->has_supervisor && dup2(in[0], STDIN_FILENO) >= 0)
@@ -240,7 +242,7 @@ static struct job_error last_error(const struct job *job) {
     return error;
 }
 
-/* Copies what a job has printed to stderr into the log, and keeps its last words. */
+/* Copies a job's stderr to the log, and updates its stderr tail. */
 static void drain_stderr(struct job *job) {
     enum { LINE_BATCH_MAX = 1024 };
     const char *line;
@@ -252,7 +254,7 @@ static void drain_stderr(struct job *job) {
     }
 }
 
-/* Does the same for a job that has ended, whose last line needs no newline. */
+/* Like drain_stderr(), for a job that has exited.  Its last line need not end with a newline. */
 static void drain_final_stderr(struct job *job) {
     const struct buffer *rest = &job->errors.output;
     drain_stderr(job);
@@ -260,8 +262,8 @@ static void drain_final_stderr(struct job *job) {
         log_error_line(job, rest->data + rest->begin, buffer_bytes(rest));
 }
 
-/* Tells ringleader how a job has failed, and what it has printed about that.  The line begins with
- * `word`. */
+/* Reports a job's failure and its stderr tail to ringleader, in a line that starts with
+ * `prefix`. */
 static void report_failure(const char *prefix, struct job *client, const char *description) {
     char message[300];
     drain_stderr(client);
@@ -270,15 +272,14 @@ static void report_failure(const char *prefix, struct job *client, const char *d
     sandbox_io_report(prefix, message);
 }
 
-/* Passes the answer to a write on to ringleader, if one is owed. */
 static void report_write_result(struct member_process *self, const char *result) {
     if (self->is_write_pending)
         sandbox_io_report("wrote ", result);
     self->is_write_pending = false;
 }
 
-/* Passes the answer to a lookup on, if one is owed.  Another line only goes to the log, or the real
- * answer would count for the next number. */
+/* Reports the result of the pending lookup, if there is one.  Other lines only go to the log, since
+ * the real reply would otherwise be attributed to the next number. */
 static void report_lookup_result(struct member_process *self, const char *line) {
     char word[10] = "";
     (void)sscanf(line, "%9s", word);
@@ -294,7 +295,6 @@ static void report_lookup_result(struct member_process *self, const char *line) 
     self->is_lookup_pending = false;
 }
 
-/* Hands a number to the job that looks it up. */
 static void begin_lookup(struct member_process *self, const char *number) {
     struct job *job = &self->job[JOB_LOOKUP];
     self->is_lookup_pending = true;
@@ -307,8 +307,8 @@ static void begin_lookup(struct member_process *self, const char *number) {
     sandbox_io_write_line(job->io.in, "", number);
 }
 
-/* Keeps the newest state until it is passed on, and puts off the time when it counts as unknown.
- * An empty line does only the latter. */
+/* Stores the newest state for the next report and extends its expiry.  An empty line only extends
+ * the expiry. */
 static void set_state(struct member_process *self, const char *state) {
     if (text_starts_with(state, ROLE_NAME_EXITED)) { /* it may quote the log */
         struct text redacted = text_init(self->state, sizeof self->state);
@@ -331,8 +331,8 @@ static void report_replica_end(const struct job *job) {
         sandbox_io_report("replica-fails ", text_temp("exit status %d", job->status));
 }
 
-/* Kills what is left of a job, and tells ringleader what its end means: an unknown state, a
- * write whose fate is unknown, or the end of a read. */
+/* Kills the remaining processes of a job and reports the consequence: an unknown state, a write
+ * with an unknown outcome, or the end of a read. */
 static void end_job(struct member_process *self, enum member_job kind) {
     struct job *job = &self->job[kind];
     if (job->pid == 0)
@@ -368,22 +368,20 @@ static void end_job(struct member_process *self, enum member_job kind) {
     *job = (struct job){ job->command, .since_us = self->now_us };
 }
 
-/* Handles a line that a job has printed: a state, the answer to a write, or a number that was
- * read. */
 static void on_output(struct member_process *self, enum member_job kind, const char *line) {
     char word[10] = "";
     (void)sscanf(line, "%9s", word);
     const bool is_valid_result =
         text_equal(word, "yes") || text_equal(word, "no") || text_equal(word, "unknown");
     if (kind == JOB_WRITE &&
-        !is_valid_result) { /* or the real answer would count for the next number */
+        !is_valid_result) { /* otherwise the real reply would be attributed to the next number */
         put_stray_line(STDERR_FILENO,
                        "the client must answer yes, no or unknown, but said: ", line);
         put_stray_line(STDOUT_FILENO, "complaint says neither yes, no nor unknown, but: ", line);
         return;
     }
 
-    /* A plain refusal is usual while a cluster starts, and so is no complaint. */
+    /* A plain rejection is normal during startup, so it is not reported as a failure. */
     if (kind == JOB_WRITE) {
         struct job *client = &self->job[kind];
         drain_stderr(client);
@@ -407,7 +405,7 @@ static void on_output(struct member_process *self, enum member_job kind, const c
         report_lookup_result(self, line);
 }
 
-/* Tells ringleader, once, of a write that has had no answer for CLIENT_SILENT_US. */
+/* Reports, once, a write that has had no reply for CLIENT_SILENT_US. */
 static void report_silence(struct member_process *self) {
     struct job *client = &self->job[JOB_WRITE];
     if (!self->is_write_pending || client->is_silent ||
@@ -419,8 +417,8 @@ static void report_silence(struct member_process *self) {
     sandbox_io_report("client-silent", "");
 }
 
-/* Looks after a job other than the service: starts it again if it should run, handles its lines,
- * and ends it if it has exited or is stuck.  Returns true if it may have more output now. */
+/* Manages a job other than the service: restarts it if it should be running, handles its output,
+ * and ends it if it has exited or is stuck.  Returns true if more output may be available. */
 static bool serve_job(struct member_process *self, enum member_job kind) {
     enum { LINE_BATCH_MAX = 256 };
     struct job *job = &self->job[kind];
@@ -436,14 +434,14 @@ static bool serve_job(struct member_process *self, enum member_job kind) {
     if (captures_stderr(kind))
         drain_stderr(job);
 
-    /* After LINE_BATCH_MAX lines, return, so that a talkative job cannot hold up the main loop. */
+    /* Limit the batch, so that a noisy job cannot starve the main loop. */
     for (int count = 1; sandbox_io_read_line(&job->io, &line); count++) {
         on_output(self, kind, line.data);
         if (count == LINE_BATCH_MAX)
             return true;
     }
 
-    /* What remains in the buffer, from `begin` on, is a line without its end. */
+    /* Whatever remains in the buffer is an unterminated line. */
     if (job->has_exited && buffer_bytes(&job->io.output) > 0) { /* the last line needs no newline */
         text_add_n(&rest, job->io.output.data + job->io.output.begin,
                    buffer_bytes(&job->io.output));
@@ -453,8 +451,8 @@ static bool serve_job(struct member_process *self, enum member_job kind) {
     if (kind == JOB_WRITE)
         report_silence(self);
 
-    /* A client that is stuck stays so, as an application would.  A read has all numbers to fetch,
-     * and gets longer than a state command. */
+    /* A stuck client stays stuck, as an application would.  A read fetches all numbers, so it gets
+     * a longer timeout than a state command. */
     const int64_t timeout_us = is_read(kind) ? 4 * SILENCE_TIMEOUT_US : SILENCE_TIMEOUT_US;
     if (job->has_exited || (!is_client(kind) && self->now_us > job->since_us + timeout_us))
         end_job(self, kind);
@@ -468,10 +466,10 @@ static _Noreturn void power_off(int status) {
     _exit(status);
 }
 
-/* ---- a copy of a service ---------------------------------------------------------------- */
+/* ---- service instances ---- */
 
-/* Clears away what is left of a service that has ended, and plans its next start, as a supervisor
- * would. */
+/* Kills the remaining processes of a service that has exited and schedules its restart, as a
+ * process supervisor would. */
 static void schedule_restart(struct member_process *self) {
     struct job *service = &self->job[JOB_START];
     (void)kill(-service->pid, SIGKILL);
@@ -485,7 +483,7 @@ static void schedule_restart(struct member_process *self) {
 }
 
 static void report_blocked_socket(struct member_process *self) {
-    /* A copy may rightly get no answer, while it asks for the lock. */
+    /* An instance may legitimately get no response while it waits for the lock. */
     const int64_t served_us = time_max(self->app.matched_us, self->requests.served_us);
     const int64_t sent_after_us = self->is_app ? served_us - TICK_US : TIME_NEVER;
 
@@ -511,14 +509,14 @@ static void serve_instance(struct member_process *self) {
         report_blocked_socket(self);
 }
 
-/* Returns a variable that is meant only for us, or "", and keeps the jobs from inheriting it. */
+/* Returns an internal environment variable, or "", and unsets it so that the jobs do not inherit
+ * it. */
 static const char *pop_variable(const char *name) {
     const char *value = getenv(name);
     (void)unsetenv(name);
     return value != NULL ? value : "";
 }
 
-/* Returns whether there is any pattern. */
 static bool pop_patterns(const char *patterns[PATTERN_KINDS]) {
     bool has_any = false;
     for (int i = 0; i < PATTERN_KINDS; i++) {
@@ -529,7 +527,8 @@ static bool pop_patterns(const char *patterns[PATTERN_KINDS]) {
     return has_any;
 }
 
-/* Makes the store reachable at localhost.  Returns false if this sandbox is no client of one. */
+/* Makes the store reachable at localhost.  Returns false if this sandbox is not a client of a
+ * store. */
 static bool route_to_store(uint8_t node) {
     const char *entry = pop_variable(MEMBER_ENTRY_VARIABLE);
     if (entry[0] == '\0')
@@ -543,7 +542,6 @@ static bool route_to_store(uint8_t node) {
     return true;
 }
 
-/* Finds out whether this member prints work, and is a copy of a service, and prepares for that. */
 static void prepare_instance(struct member_process *self, uint8_t node) {
     const char *patterns[PATTERN_KINDS];
     struct err_info info;
@@ -571,12 +569,12 @@ static void prepare_app(struct member_process *self) {
 
 /* ---- requests from ringleader ----------------------------------------------------------- */
 
-/* Takes the request `disk`.  Tells ringleader if this machine cannot do that. */
+/* Handles the request `disk`.  Reports an error if this machine does not support disk faults. */
 static void set_disk(struct member_process *self, const char *arguments) {
     disk_set_fault(&self->disk, arguments);
 
-    /* Without a listener no fault can be made.  That is no error if none is asked for (0), or if
-     * the listener has gone with a service that is stopping or is yet to start. */
+    /* Without a listener no fault can be injected.  That is not an error if none is requested (0),
+     * or if the service is stopping or has not started yet. */
     if (self->disk.listener >= 0 || self->disk.delay_us == 0 || self->is_stopping ||
         (self->is_instance && self->job[JOB_START].pid == 0))
         return;
@@ -586,7 +584,7 @@ static void set_disk(struct member_process *self, const char *arguments) {
         "has a disk that cannot be made to hang: that needs seccomp of Linux 5.7 or later");
 }
 
-/* Sets the clock from the text of a request: the microseconds by which it is to be ahead. */
+/* Handles the request `clock`, whose argument is the clock offset in microseconds. */
 static void set_clock(const struct member_process *self, const char *offset_us) {
     const int64_t moved = member_clock_set(&self->clock, strtoll(offset_us, NULL, 10));
     if (moved < 0)
@@ -627,7 +625,7 @@ static void on_request(struct member_process *self, const char *line) {
     } else if (text_starts_with(line, "disk ")) {
         set_disk(self, argument);
     } else if (text_starts_with(line, "write ") && client->pid == 0) {
-        /* There is no client just now, so the write has certainly not happened. */
+        /* No client is running, so the write has definitely not happened. */
         sandbox_io_report("wrote ", "no");
     } else if (text_starts_with(line, "write ")) {
         self->is_write_pending = true;
@@ -643,9 +641,9 @@ static void on_request(struct member_process *self, const char *line) {
     }
 }
 
-/* Waits until until_us, or until there is a line from a job or from ringleader, or a system call
- * to hold up.  Every write of the service passes through here, so this loop lets the unaffected
- * calls go on and does nothing else.  `fds` has WATCH_COUNT entries. */
+/* Waits until until_us, a line from a job or from ringleader, or a system call that must be
+ * delayed.  Every write of the service passes through this loop, so it only lets unaffected calls
+ * continue and does nothing else.  `fds` has WATCH_COUNT entries. */
 static void wait_until(struct member_process *self, struct pollfd *fds, int64_t until_us) {
     struct disk *disk = &self->disk;
     const int waiting = disk->count;
@@ -654,7 +652,8 @@ static void wait_until(struct member_process *self, struct pollfd *fds, int64_t 
     do {
         (void)sys_poll(fds, WATCH_COUNT, 1000 * (until_us - self->now_us));
         self->now_us = sys_real_ns() / 1000;
-        /* What a copy has printed is read before its next write goes on, to get the right time. */
+        /* Read an instance's output before letting its next write continue, so that lines get the
+         * right time. */
         for (int i = WATCH_OUTPUT; i < WATCH_COUNT; i++) {
             if (fds[i].revents != 0)
                 return;
@@ -697,7 +696,8 @@ static _Noreturn void serve(struct member_process *self) {
         if (self->ringleader.out < 0)
             power_off(0);
 
-        /* We inherit orphans, too.  A clean stop is over when the service's whole group is gone. */
+        /* We also inherit orphans.  A graceful stop is complete when the service's whole process
+         * group is gone. */
         const struct job *service = &self->job[JOB_START];
         int status;
 
@@ -714,7 +714,7 @@ static _Noreturn void serve(struct member_process *self) {
             serve_instance(self);
         const bool has_output = self->reads_output &&
                                 instance_output_read(&self->output, self->now_us, self->is_frozen);
-        /* Signal 0 only asks whether any process of the group is left. */
+        /* Signal 0 only checks whether any process of the group is left. */
         if (service->has_exited && (!self->is_stopping || kill(-service->pid, 0) != 0)) {
             if (self->reads_output)
                 instance_output_exit(&self->output, service->status, self->now_us, true);
@@ -785,8 +785,8 @@ static _Noreturn void serve_app(struct member_process *self) {
     }
 }
 
-/* Gives the sandbox its files.  The user's own commands may write in the current folder, but for a
- * server that runs on a configuration file: a relative path in that would lead there. */
+/* Sets up the sandbox's mounts.  User-supplied commands may write to the current folder, except for
+ * a server run with a configuration file, whose relative paths would point there. */
 static void mount_files(struct member_process *self, const char *folder, FILE *sockets) {
     const char *logs = getenv("RINGLEADER_LOGS"), *config_files = getenv("CONFIG_FILES");
     const struct mounts_plan plan = { folder, logs != NULL ? logs : "",
@@ -864,7 +864,7 @@ void member_main(void) {
         _exit(wait_for(first));
     if (getpid() != 1)
         sandbox_io_fail("", "no sandbox"); /* kill(-1) must not reach other processes */
-    /* Die with the parent; the end of process 1 takes the whole sandbox with it. */
+    /* Die with the parent.  The exit of PID 1 kills the whole sandbox. */
     (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
     mount_files(&self, folder, sockets);
     if (!sandbox_set_host_names(node, nodes, pop_variable(MEMBER_NAMES_VARIABLE)))
@@ -873,13 +873,13 @@ void member_main(void) {
         sandbox_io_fail("", info.text);
     if (getenv(FENCE_SOCKET_VARIABLE) != NULL && !fence_socket_open(&self.fencing))
         sandbox_io_fail("cannot open the socket for fencing: ", strerror(errno));
-    (void)sandbox_allow_low_ports(); /* if this fails, a server that needs one says so */
+    (void)sandbox_allow_low_ports(); /* on failure, a server that needs such a port reports it */
     if (self.is_app)
         prepare_app(&self);
     else
         prepare_instance(&self, node);
     if (pop_variable(MEMBER_IS_ENTRY_VARIABLE)[0] != '\0')
-        (void)sandbox_allow_localhost(); /* if this fails, a copy tells of it */
+        (void)sandbox_allow_localhost(); /* on failure, the instances report it */
 
     /* Our stdin is a local socket to ringleader, so it can carry the descriptor. */
     (void)sandbox_send_fd(STDIN_FILENO, packet_fd);
@@ -909,10 +909,9 @@ static void read_variable(pid_t pid, const char *name, struct text *out) {
         fclose(file);
 }
 
-/* Finds the process that has opened a node's sandbox, and puts it into *out, which must be 0.
- * Of a member's two processes, that is the one that leads their group.  `run` is the process of
- * the ringleader to look in, or 0 if only one runs a system; if several do, the error lists
- * them. */
+/* Finds the process that opened a node's sandbox (the group leader of the member's two processes)
+ * and stores it in *out, which must be 0.  `run` is the pid of the ringleader to search, or 0 if
+ * only one runs a system.  If several do, the error lists them. */
 static enum err find_member(long run, uint8_t node, pid_t *out, struct err_info *info) {
     enum { RUNS_MAX = 20 };
     struct text list = text_local(200);
@@ -959,8 +958,7 @@ static enum err find_member(long run, uint8_t node, pid_t *out, struct err_info 
                         node_name(node));
 }
 
-/* Tells the ringleader that runs this member of the command.  If that fails, the command runs all
- * the same. */
+/* Notifies the member's ringleader of the command.  The command runs even if this fails. */
 static void announce_exec(pid_t member, uint8_t node, char *const *command) {
     struct member_exec_notice notice = { .node = node };
     struct text line = text_init(notice.command_line, sizeof notice.command_line);
@@ -1021,7 +1019,7 @@ enum err member_exec(long run, uint8_t node, char *const *command, int *status,
 
     announce_exec(member, node, command);
 
-    /* Only children get into the sandbox's namespace of processes, hence the fork. */
+    /* Only children enter the sandbox's PID namespace, hence the fork. */
     const pid_t pid = enter_and_fork(member);
     if (pid < 0)
         return err_describe(info, ERR_UNSUPPORTED, "exec: cannot enter %s: %s", node_name(node),
@@ -1040,7 +1038,7 @@ enum err member_exec(long run, uint8_t node, char *const *command, int *status,
         _exit(error == ENOENT ? 127 : 126);
     }
 
-    (void)sigaction(SIGINT, &ignore, NULL); /* Ctrl-C is the command's */
+    (void)sigaction(SIGINT, &ignore, NULL); /* Ctrl-C is for the command */
     *status = wait_for(pid);
     return ERR_NONE;
 }

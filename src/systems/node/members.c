@@ -1,4 +1,4 @@
-/* A member takes requests as lines on its stdin; member.c lists them. */
+/* Controls the members by writing request lines to their stdin.  member.c lists the requests. */
 #include "systems/node/members.h"
 
 #include <dirent.h>
@@ -78,7 +78,7 @@ enum err members_make_shared(struct members *self, struct err_info *info) {
 enum err members_save_logs(struct members *self, struct err_info *info) {
     const char *logs = self->setup->log_folder;
     for (uint8_t id = 0; logs[0] != '\0' && id < SANDBOXES_MAX; id++) {
-        /* Several processes have a log each, which their sandbox opens. */
+        /* With several application processes, the sandbox opens a log for each. */
         const bool is_app = id == EXTERNAL_APP && self->setup->app_count == 1;
         if (id >= self->nodes && !is_app)
             continue;
@@ -104,7 +104,7 @@ void members_send(struct members *self, uint8_t id, const char *line) {
     (void)process_write_line(members_process(self, id), line, strlen(line));
 }
 
-/* ---- starting and ending ---- */
+/* ---- starting and terminating ---- */
 
 enum err members_start(struct members *self, uint8_t id, int *packet_fd, struct err_info *info) {
     struct process *process = members_process(self, id);
@@ -192,7 +192,7 @@ static bool redact_file(const char *path) {
     return munmap(bytes, length) == 0;
 }
 
-/* Hides the secrets in the logs that may be kept, or else removes these. */
+/* Redacts the secrets in the log files, and removes any file for which that fails. */
 static void redact_logs(const char *folder) {
     DIR *entries = redact_list()[0] != '\0' ? opendir(folder) : NULL;
     if (entries == NULL)
@@ -240,7 +240,8 @@ static enum err describe_start_failure(const struct members *self, uint8_t id,
     process_stderr_tail(process, &stderr_tail);
     if (self->setup->config_paths[0] != '\0' && status < SHELL_SIGNAL_BASE &&
         stderr_tail.length > 0) {
-        /* Which node ends first is chance, and would make one error look like several. */
+        /* Omit the node's name: which one exits first is random, and would make one error look like
+         * several. */
         const bool is_proxy = set_has(self->host->header.programs.kinds.declared[KIND_PROXY], id);
         text_addf(&text, "%s does not start with this configuration: %s",
                   is_proxy ? "the proxy" : self->setup->system, stderr_tail.data);
@@ -287,7 +288,7 @@ enum err members_handle_exit(struct members *self, uint8_t id, bool is_starting,
     if (is_starting)
         return describe_start_failure(self, id, info);
 
-    /* With NULL, the error says how the process itself has ended. */
+    /* With NULL, the error describes the exit of the process itself. */
     host_handle_exit(host, id, NULL);
     return ERR_NONE;
 }
@@ -306,8 +307,7 @@ void members_send_disk(struct members *self, uint8_t id) {
                            self->requested[id].full_volume));
 }
 
-/* Tells a member of the offset that its clock has now.  One that is dead hears of it as it starts.
- */
+/* Sends a member its current clock offset.  A member that is down gets it when it starts. */
 static void step_clock(struct members *self, uint8_t id) {
     const struct network_node *node = &self->host->sim.network.node[id];
     if (node->alive)
@@ -323,7 +323,6 @@ void members_handle_command(struct members *self, uint8_t id, const struct comma
     const struct network *ring = &self->host->sim.network;
     struct member_state *requested = &self->requested[id];
     if (command->kind == COMMAND_DISK) {
-        /* A dead member is told as it starts. */
         requested->disk_us = command->hangs     ? TIME_NEVER
                              : command->is_full ? DISK_FULL
                              : command->fails   ? DISK_FAILS

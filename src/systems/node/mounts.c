@@ -1,7 +1,8 @@
-/* First all mounts become read-only.  Then empty folders cover some of them, and what is needed
- * from below a cover is mounted again at its path, through a descriptor that was opened before.
+/* First makes all mounts read-only.  Then mounts empty folders over some of them, and restores the
+ * needed paths underneath through descriptors opened beforehand.
  *
- * Functions that return bool return false on failure, with errno set. */
+ * Functions that return bool return false on failure, with errno set.
+ */
 #include "systems/node/mounts.h"
 
 #ifdef __linux__
@@ -58,7 +59,8 @@ static bool make_read_only(const char *path) {
     return change_mount(path, AT_RECURSIVE, (struct mount_change){ .set = MS_RDONLY });
 }
 
-/* Makes a mount writable, but none below it.  If that fails, whoever writes will tell. */
+/* Makes a mount writable, but not the mounts below it.  A failure shows up later as a write
+ * error. */
 static void make_writable(const char *path) {
     (void)change_mount(path, 0, (struct mount_change){ .clear = MS_RDONLY });
 }
@@ -80,7 +82,7 @@ static void make_parents(const char *path) {
     }
 }
 
-/* Mounts `name`, which lies below the open folder, at `path`, unless something is there. */
+/* Bind-mounts `name` from the open `folder` at `path`, unless `path` exists. */
 static bool restore(int folder, const char *name, const char *path) {
     char source[PATH_MAX + 32];
     struct stat status;
@@ -103,8 +105,8 @@ static bool restore(int folder, const char *name, const char *path) {
 
 /* ---- the kernel's files ---- */
 
-/* Mounts /proc and /sys.  Containers may refuse that; most programs do without.  The parts of /proc
- * that belong to the whole machine become mounts of their own, so that they can stay read-only. */
+/* Mounts /proc and /sys.  Containers may forbid this, and most programs work without them.  The
+ * machine-wide parts of /proc become separate mounts, so that they can stay read-only. */
 static void mount_kernel_files(void) {
     static const char *const global[] = { "sys", "sysrq-trigger", "acpi", "bus", "driver",
                                           "fs",  "irq",           "mtrr", "scsi" };
@@ -139,7 +141,6 @@ static bool mount_devices(void) {
 
 /* ---- the empty folders ---- */
 
-/* Does the text have this path, or one below it? */
 static bool mentions_path(const char *text, const char *path) {
     for (const char *at = text; (at = strstr(at, path)) != NULL; at++) {
         const unsigned char next = (unsigned char)at[strlen(path)];
@@ -179,7 +180,7 @@ static void restore_needed(DIR *host_dir, const char *folder) {
 
 static bool cover_folder(int index, const struct mounts_plan *plan) {
     const char *folder = covered_folders[index];
-    /* The log folder can lie in the parent's, which therefore comes first. */
+    /* The log folder may be inside the parent folder, so restore the parent first. */
     const char *const preserved[] = { current.path, plan->parent_folder, plan->run_folder,
                                       plan->log_folder };
 
@@ -189,7 +190,8 @@ static bool cover_folder(int index, const struct mounts_plan *plan) {
     if (host_dir == NULL)
         return index != COVER_RUN;
 
-    /* A path in /run means the node's own.  The machine's has its resolver, for example. */
+    /* Paths in /run always refer to the node's own.  The machine's /run holds its resolver, for
+     * example. */
     const bool is_covered = mount("tmpfs", folder, "tmpfs", PLAIN_FILES, NULL) == 0;
     if (is_covered && index != COVER_RUN)
         restore_needed(host_dir, folder);
@@ -217,7 +219,8 @@ FILE *mounts_list_sockets(void) {
     return fopen("/proc/net/unix", "re");
 }
 
-/* Covers each socket of the list that can still be seen: a read-only one takes connections, too. */
+/* Covers each listed socket that is still visible, because a read-only socket still accepts
+ * connections. */
 static void hide_sockets(FILE *list) {
     char line[512];
     if (list == NULL)
@@ -234,7 +237,7 @@ static void hide_sockets(FILE *list) {
     fclose(list);
 }
 
-/* ---- all of it ---- */
+/* ---- entry points ---- */
 
 bool mounts_setup(const struct mounts_plan *plan, struct err_info *info) {
     if (getcwd(current.path, sizeof current.path) == NULL)

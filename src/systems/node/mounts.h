@@ -1,6 +1,6 @@
-/* The files that a sandbox sees.  Those of the machine are read-only, and its devices and Unix
- * sockets are hidden.  This guards against accidents: a command in the sandbox may mount, and so
- * could undo it. */
+/* Sets up the file system of a sandbox.  The machine's files are read-only, and its devices and
+ * Unix sockets are hidden.  This only guards against accidents, since a command in the sandbox can
+ * undo it by mounting. */
 #pragma once
 
 #include <stdbool.h>
@@ -10,19 +10,21 @@
 
 struct mounts_plan {
     const char *run_folder;    /* stays writable */
-    const char *log_folder;    /* likewise; may be "" */
-    bool has_config;           /* the run has a file of --config */
+    const char *log_folder;    /* stays writable; may be "" */
+    bool has_config;           /* the run uses --config */
     FILE *sockets;             /* from mounts_list_sockets() */
     const char *parent_folder; /* stays readable, for the Python package; may be "" */
 };
 
-/* Opens the list of the machine's Unix sockets, before sandbox_open().  NULL: there is none. */
+/* Opens the list of the machine's Unix sockets.  Call before sandbox_open().  Returns NULL if there
+ * is no list. */
 FILE *mounts_list_sockets(void);
 
-/* For the first process of a sandbox: mounts its own /proc, /sys and /dev, and an empty /run, /tmp,
- * /var/tmp and /dev/shm.  What the environment names in the last three stays readable, as does the
- * current folder.  On a kernel that cannot make the rest read-only it stays writable, which is an
- * error only with `has_config`.  Closes `sockets`.  False: *info. */
+/* Mounts a private /proc, /sys and /dev, and an empty /run, /tmp, /var/tmp and /dev/shm.  Call in
+ * the sandbox's init process.  Paths in the last three that the environment mentions stay readable,
+ * as does the current folder.  If the kernel cannot make the rest read-only it stays writable,
+ * which is an error only with `has_config`.  Closes `sockets`.  Returns false and fills *info on
+ * failure. */
 bool mounts_setup(const struct mounts_plan *plan, struct err_info *info);
 
 /* Makes the current folder as writable as it is on the machine: for the whole sandbox, or only for

@@ -1,4 +1,4 @@
-/* A probe has no thread and no network, so it needs no lock. */
+/* Runs a probe member.  There is no thread and no network, so no lock is needed. */
 #include "systems/node/probe.h"
 
 #include <inttypes.h>
@@ -21,10 +21,9 @@
 struct lone_member {
     struct host host;
     struct members members;
-    int packet_fd; /* its socket; -1: none */
+    int packet_fd; /* -1: none */
 };
 
-/* Returns a member that does not run yet, or NULL without memory. */
 static struct lone_member *new_member(const struct trace_header *header,
                                       const struct system_config *config,
                                       struct launcher *launcher) {

@@ -1,4 +1,4 @@
-/* Looks up nodes by their names and roles, and puts them into words. */
+/* Looks up nodes by name and role, and describes them for messages. */
 #include "systems/node/query.h"
 
 #include <string.h>

@@ -1,5 +1,5 @@
-/* Questions about the nodes of a running cluster, answered from what they have last reported.  All
- * calls need the cluster's lock. */
+/* Queries the last reported state of the nodes of a running cluster.  All calls need the cluster's
+ * lock. */
 #pragma once
 
 #include <stdbool.h>
@@ -9,12 +9,12 @@
 #include "core/base/text.h"
 #include "runtime/program/host.h"
 
-/* Returns the node that a word names, by name or address, or NODE_NONE.  A port is cut off the
- * word. */
+/* Returns the node whose name or address is `word`, or NODE_NONE.  Strips a port from `word` in
+ * place. */
 uint8_t query_node_named(const struct host *host, char *word);
 
-/* Returns the nodes that are alive and not paused.  Here and below, the copies of a service are
- * left out. */
+/* Returns the nodes that are up and not paused.  This and the following functions exclude service
+ * instances. */
 struct node_set query_running(const struct host *host);
 
 /* Returns the running nodes that have this role. */
@@ -26,19 +26,21 @@ struct node_set query_leaders(const struct host *host);
 /* Returns the running members that are starting, or whose role is unknown. */
 struct node_set query_without_role(const struct host *host);
 
-/* Returns the running nodes that lead.  Of many primaries, one stands for those that it reaches. */
+/* Returns the running leaders.  In a multi-primary system, one leader represents all that it can
+ * reach. */
 struct node_set query_distinct_leaders(const struct host *host);
 
-/* Returns the running nodes that have a vote, as far as the leader and the roles tell. */
+/* Returns the running voters, according to the leader's view and the reported roles. */
 struct node_set query_running_voters(const struct host *host, uint8_t leader);
 
-/* Adds "A is WORDS" or "A and B are WORDS" after `prefix`.  Returns false, and adds nothing, if the
- * set is empty. */
+/* Appends `prefix` and "A is STATE" or "A and B are STATE".  Returns false and appends nothing if
+ * `nodes` is empty. */
 bool query_describe_nodes(const char *prefix, struct node_set nodes, const char *state,
                           struct text *out);
 
-/* Adds that no node leads, or that several do.  Returns false, and adds nothing, if one leads. */
+/* Appends that there is no leader, or several.  Returns false and appends nothing if there is
+ * exactly one. */
 bool query_describe_leader_problem(const struct host *host, struct text *out);
 
-/* Adds the last line of a member's log to a message, if there is one. */
+/* Appends the last line of a member's log, if any. */
 void query_append_log_tail(const struct host *host, uint8_t id, struct text *out);

@@ -1,9 +1,8 @@
-/* A member's own machine, made of Linux namespaces.  A "member" is one node of a real system.
- * It has its own processes, mounts, host name and network.  Its interface eth0 is one end
- * of a veth pair; on the other end is a packet socket, through which ringleader carries all its
- * Ethernet frames.
+/* Creates the namespaces and the network of a sandbox.  Its interface eth0 is one end of a veth
+ * pair.  The other end has a packet socket, through which ringleader forwards all Ethernet frames.
  *
- * Unless they say otherwise, functions that return bool return false on failure, with errno set. */
+ * Unless they say otherwise, functions that return bool return false on failure, with errno set.
+ */
 #include "systems/node/sandbox.h"
 
 #include <fcntl.h>
@@ -44,7 +43,6 @@
 #include <linux/sockios.h>
 #include <linux/veth.h>
 
-/* The two ends of the veth pair. */
 static const char interface[] = "eth0", veth_peer[] = "cable";
 
 /* Appends a text to a file, which is created if need be. */
@@ -58,7 +56,6 @@ static bool write_file(const char *path, const char *text) {
 
 /* ---- namespaces ------------------------------------------------------------------------- */
 
-/* Does the file of a kernel setting begin with this digit? */
 static bool is_set_to(const char *path, char digit) {
     char value[2];
     return sys_read_file(path, value, sizeof value) && value[0] == digit;
@@ -86,7 +83,6 @@ struct capabilities {
     struct __user_cap_data_struct data[2];
 };
 
-/* Returns the capabilities of this process. */
 static struct capabilities capabilities(void) {
     struct capabilities caps = { .header.version = _LINUX_CAPABILITY_VERSION_3 };
     (void)syscall(SYS_capget, &caps.header, caps.data);
@@ -106,8 +102,8 @@ static void pass_on_capabilities(void) {
         (void)prctl(PR_CAP_AMBIENT, PR_CAP_AMBIENT_RAISE, i, 0, 0);
 }
 
-/* Keeps the programs that root starts from the machine's clock, modules and hardware, which no
- * namespace encloses. */
+/* Denies programs started by root access to the machine's clock, modules and hardware, which no
+ * namespace isolates. */
 static void withhold_machine_capabilities(void) {
     static const int withheld[] = { CAP_SYS_TIME, CAP_SYS_MODULE, CAP_SYS_RAWIO, CAP_MKNOD };
     struct capabilities caps = capabilities();
@@ -173,7 +169,6 @@ static struct sockaddr hardware_address(uint8_t node) {
     return (struct sockaddr){ ARPHRD_ETHER, { 2, 0, 0, 0, 0, (char)(node + 1) } };
 }
 
-/* Parses an IPv4 address such as 10.77.0.1. */
 static struct sockaddr address(const char *numbers) {
     const struct sockaddr_in in = { .sin_family = AF_INET, .sin_addr = { inet_addr(numbers) } };
     struct sockaddr out;
@@ -181,7 +176,6 @@ static struct sockaddr address(const char *numbers) {
     return out;
 }
 
-/* Asks the kernel for a veth pair: an interface with the node's Ethernet address, and its peer. */
 static bool make_interfaces(uint8_t node) {
     const struct ifinfomsg link = { 0 };
     const uint32_t mtu = SANDBOX_MTU_BYTES;
@@ -206,7 +200,6 @@ static bool make_interfaces(uint8_t node) {
     return netlink_send(&request);
 }
 
-/* Applies the ioctl `request` to the interface with this name.  `fd` is any socket. */
 static bool configure(int fd, const char *name, unsigned request, struct ifreq value) {
     text_copy(value.ifr_name, sizeof value.ifr_name, name);
     return ioctl(fd, request, &value) == 0;
@@ -220,8 +213,8 @@ static bool add_neighbor(int fd, uint8_t other) {
     return ioctl(fd, SIOCSARP, &entry) == 0;
 }
 
-/* Enters the Ethernet addresses of all other sandboxes for good.  ARP needs both directions, and so
- * would turn a one-way cut into a whole one. */
+/* Adds permanent ARP entries for all other sandboxes.  ARP needs both directions, so it would turn
+ * a one-way cut into a full one. */
 static bool add_neighbors(int fd, uint8_t node, uint8_t nodes) {
     bool ok =
         node >= nodes || (add_neighbor(fd, SANDBOX_EXTERNAL) && add_neighbor(fd, SANDBOX_APP));
@@ -230,11 +223,10 @@ static bool add_neighbors(int fd, uint8_t node, uint8_t nodes) {
     return ok;
 }
 
-/* Brings the veth pair up, with its address and its neighbours.  `fd` is any socket. */
 static bool configure_interfaces(int fd, uint8_t node, uint8_t nodes) {
     /* The kernel would leave checksums and segmentation to the hardware, and there is none. */
     static const uint32_t offloads[] = { ETHTOOL_STXCSUM, ETHTOOL_STSO, ETHTOOL_SGSO };
-    /* The peer only carries frames, so it must not answer ARP. */
+    /* The peer only carries frames, so it must not reply to ARP. */
     const struct ifreq own_address = { .ifr_addr = address(sandbox_address(node).data) },
                        mask = { .ifr_addr = address("255.255.255.0") },
                        up = { .ifr_flags = IFF_UP | IFF_MULTICAST },
@@ -268,9 +260,9 @@ void sandbox_write_frame(int packet_fd, struct ethernet_frame frame) {
         (void)send(packet_fd, frame.data, frame.length, 0);
 }
 
-/* Moves on from our new network namespace to one that has a hash table of TCP connections to itself
- * (Linux 6.1), which only the namespace before it can arrange.  Otherwise each read of
- * /proc/net/tcp walks through the machine's table, for milliseconds.  A failure changes nothing. */
+/* Moves to a nested network namespace with its own TCP hash table (Linux 6.1), which only the
+ * parent namespace can configure.  Otherwise each read of /proc/net/tcp scans the machine's table
+ * for milliseconds.  A failure is harmless. */
 static void use_private_tcp_table(void) {
     if (write_file("/proc/sys/net/ipv4/tcp_child_ehash_entries", "16384"))
         (void)unshare(CLONE_NEWNET);
@@ -291,7 +283,7 @@ static int open_network(uint8_t node, uint8_t nodes) {
     if (packet_fd < 0 || bind(packet_fd, (const struct sockaddr *)&peer, sizeof peer) != 0)
         return -1;
 
-    /* Ask for a buffer of 4 MB, so that a burst of frames is not dropped. */
+    /* A buffer of 4 MB keeps bursts of frames from being dropped. */
     (void)setsockopt(packet_fd, SOL_SOCKET, SO_RCVBUF, &(int){ 4 << 20 }, sizeof(int));
     return packet_fd;
 }
@@ -309,7 +301,7 @@ int sandbox_open(uint8_t node, uint8_t nodes, bool as_root, struct err_info *inf
     const int packet_fd = made ? open_network(node, nodes) : -1;
     if (packet_fd >= 0)
         return packet_fd;
-    /* The kernel says EOPNOTSUPP if it does not know veth, and ENOSPC at a limit of namespaces. */
+    /* The kernel returns EOPNOTSUPP if veth is unavailable, and ENOSPC at a namespace limit. */
     if (errno == EOPNOTSUPP)
         advice = "load its driver with `sudo modprobe veth`";
 
@@ -319,8 +311,8 @@ int sandbox_open(uint8_t node, uint8_t nodes, bool as_root, struct err_info *inf
 }
 
 bool sandbox_set_carrier(int packet_fd, bool has_carrier) {
-    /* One end of a veth pair has a carrier while the other is up.  An ioctl acts in the network of
-     * its socket, and whoever has made a user namespace has all rights in it, also from outside. */
+    /* One end of a veth pair has a carrier while the other is up.  An ioctl acts in its socket's
+     * namespace, and the creator of a user namespace has all rights in it, even from outside. */
     const struct ifreq peer = { .ifr_flags = (short)(IFF_NOARP | (has_carrier ? IFF_UP : 0)) };
     return configure(packet_fd, veth_peer, SIOCSIFFLAGS, peer);
 }
@@ -341,11 +333,12 @@ bool sandbox_allow_low_ports(void) {
     return write_file("/proc/sys/net/ipv4/ip_unprivileged_port_start", "0");
 }
 
-/* ---- the store at localhost ----------------------------------------------------------------
+/* ---- the store at localhost ----
  *
- * A proxy would acknowledge packets that a partition loses, and so hide the waiting of TCP.
- * Instead, a rule of routing sends packets for 127.0.0.1 and the store's port out to the store,
- * which takes them as its own.  No address is rewritten, so this needs no firewall. */
+ * A proxy would acknowledge packets that a partition drops, and so hide TCP's blocking.  Instead, a
+ * routing rule sends packets for 127.0.0.1 and the store's port to the store, which accepts them as
+ * local.  No address is rewritten, so no firewall is needed.
+ */
 
 enum { STORE_TABLE = 100, STORE_PRIORITY = 1, LOCAL_PRIORITY = 2 };
 
@@ -356,8 +349,8 @@ bool sandbox_allow_localhost(void) {
            write_file("/proc/sys/net/ipv4/conf/all/rp_filter", "0");
 }
 
-/* Adds or deletes the rule that looks packets up in a table.  With a port, it is only for TCP to
- * that port of 127.0.0.1. */
+/* Adds or deletes a routing rule that selects `table`.  With a `port`, the rule matches only TCP to
+ * that port on 127.0.0.1. */
 static bool change_rule(uint16_t type, uint32_t priority, uint8_t table, uint16_t port) {
     const struct fib_rule_hdr rule = {
         .family = AF_INET, .dst_len = port != 0 ? 32 : 0, .table = table, .action = FR_ACT_TO_TBL
@@ -375,7 +368,7 @@ static bool change_rule(uint16_t type, uint32_t priority, uint8_t table, uint16_
     return netlink_send(&request);
 }
 
-/* Fills the table of those rules with its only route: through the store, from our own address. */
+/* Adds the only route of STORE_TABLE: via the store, from our own address. */
 static bool add_store_route(uint8_t node, uint8_t store) {
     const struct rtmsg route = { .rtm_family = AF_INET,
                                  .rtm_table = STORE_TABLE,

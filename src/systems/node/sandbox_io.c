@@ -1,4 +1,4 @@
-/* Lines to and from ringleader, and the start of a member's commands. */
+/* Exchanges lines with ringleader and starts a member's commands. */
 #include "systems/node/sandbox_io.h"
 
 #include <errno.h>

@@ -1,4 +1,4 @@
-/* Sorts the options of a real system by their scopes.  Their quotes stay as they are. */
+/* Filters the options of a real system by scope, preserving their quoting. */
 #include "systems/node/scoped_options.h"
 
 #include <ctype.h>
@@ -8,10 +8,10 @@
 #include "core/base/node.h"
 #include "core/base/text.h"
 
-/* The pointers lead into the options, in this order. */
+/* One word of the options.  The pointers are in ascending order. */
 struct word {
-    const char *begin;  /* at the blanks before it */
-    const char *scope;  /* after these, and after an opening quote */
+    const char *begin;  /* the blanks before the word */
+    const char *scope;  /* after the blanks and any opening quote */
     const char *option; /* after the colon; without a scope the same as `scope` */
     const char *end;
 };
@@ -39,7 +39,7 @@ static const char *skip_scope(const char *scope) {
     return has_scope ? at + 2 : scope;
 }
 
-/* Moves on to the word after self->end.  Returns false if there is none. */
+/* Advances to the word after self->end.  Returns false if there is none. */
 static bool next_word(struct word *self) {
     const char *first = self->end + strspn(self->end, " ");
     self->begin = self->end;
@@ -109,8 +109,8 @@ enum err scoped_options_check(const char *options, struct node_set nodes, struct
     return ERR_NONE;
 }
 
-/* Moves on to the next option, and past its values, as parse_words() of the adapters does.  Returns
- * its name without dashes in *name, or false if there is none. */
+/* Advances to the next option and past its values, like parse_words() in the adapters.  Stores its
+ * name without dashes in *name.  Returns false if there is none. */
 static bool next_option(struct word *self, struct text *name) {
     if (!next_word(self))
         return false;
@@ -131,7 +131,7 @@ static bool next_option(struct word *self, struct text *name) {
     return true;
 }
 
-/* An option with a scope is meant to override one without. */
+/* A scoped option may override one without a scope. */
 static bool scopes_collide(const struct word *one, const struct word *other) {
     for (const char *at = one->scope; at < one->option; at += strlen("A,")) {
         if (memchr(other->scope, *at, (size_t)(other->option - other->scope)) != NULL)

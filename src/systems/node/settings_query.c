@@ -1,4 +1,4 @@
-/* Asks the supervisor of each node for the server's version and settings. */
+/* Queries each node's supervisor for the server's version and settings. */
 #include "systems/node/settings_query.h"
 
 #include <string.h>
@@ -60,7 +60,7 @@ void settings_query_refresh(struct settings_query *self, struct host *host) {
 
 static void emit(struct network *ring, uint8_t node, enum system_event_kind kind,
                  enum setting_source source, const char *value) {
-    /* A value that is cut must not look like a whole one. */
+    /* Mark a truncated value, so that it does not look complete. */
     struct text text = text_local(EVENT_TEXT_BYTES - sizeof "...");
     text_addf(&text, "%s", value);
 
@@ -72,8 +72,8 @@ static void emit(struct network *ring, uint8_t node, enum system_event_kind kind
     network_emit(ring, &event);
 }
 
-/* Takes "version TEXT" or "SOURCE NAME=VALUE".  After a node's first answer, only its
- * version and its failover time count, which an upgrade can change. */
+/* Handles "version TEXT" or "SOURCE NAME=VALUE".  After a node's first reply, only its version and
+ * failover time are used, since an upgrade can change them. */
 static void handle_output(const struct settings_query *self, struct network *ring, uint8_t node,
                           const char *line) {
     if (text_starts_with(line, "version "))

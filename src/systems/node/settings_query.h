@@ -8,21 +8,21 @@
 #include "core/base/node.h"
 #include "runtime/program/host.h"
 
-/* Initialize it with zeroes. */
+/* Initialize to zero. */
 struct settings_query {
     bool has_begun;
-    int64_t deadline_us;     /* the first answers are awaited until then */
-    struct node_set pending; /* their first answer is missing */
-    struct node_set stale;   /* they have restarted, and may run another version now */
+    int64_t deadline_us;     /* for the first replies */
+    struct node_set pending; /* nodes whose first reply is missing */
+    struct node_set stale;   /* nodes that have restarted and may run a different version */
 };
 
-/* Asks all running nodes on the first call.  Returns true once there is nothing to wait for.  A
- * verb that fails or hangs gives only a warning. */
+/* Queries all running nodes on the first call.  Returns true once no reply is pending.  A verb that
+ * fails or hangs only causes a warning. */
 bool settings_query_tick(struct settings_query *self, struct host *host);
-/* Call it when a node starts.  In a run with upgrades, the node is asked for its version again. */
+/* Call when a node starts.  In a run with upgrades, its version is queried again. */
 void settings_query_restart(struct settings_query *self, const struct host *host, uint8_t node);
-/* Asks those restarted nodes that have a role by now. */
+/* Queries the restarted nodes that have a role again. */
 void settings_query_refresh(struct settings_query *self, struct host *host);
-/* Takes a line from a member.  Returns false if it is no answer to this. */
+/* Handles a line from a member.  Returns false if it is not a reply to this query. */
 bool settings_query_handle_line(struct settings_query *self, struct host *host, uint8_t node,
                                 const char *line);

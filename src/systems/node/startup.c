@@ -1,4 +1,4 @@
-/* Follows a cluster from its first moment to EVENT_READY. */
+/* Tracks a cluster from time 0 to EVENT_READY. */
 #include "systems/node/startup.h"
 
 #include "core/base/error.h"
@@ -37,7 +37,7 @@ void startup_init(struct startup *self, struct host *host, struct actions *actio
         .is_switchover_pending = system_setup(header)->moves_first_leader,
     };
 
-    /* While the copies of a service start, the leader of their store has time to prove itself. */
+    /* The store's leader has time to stabilize while the service's instances start. */
     first_leader_init(&self->first_leader, programs_are_service(&header->programs)
                                                ? 0
                                                : header->elect.timers.vote_timeout_us);
@@ -51,7 +51,7 @@ bool startup_handle_line(struct startup *self, uint8_t id, const char *line) {
 void startup_track_leader(struct startup *self) {
     const struct node_set leaders = query_leaders(self->host);
     if (header_has_many_primaries(&self->host->header)) {
-        /* Primaries that join the first one do not end its time. */
+        /* Primaries that join the first one do not reset its timer. */
         const uint8_t first = self->first_leader.node;
         first_leader_observe(&self->first_leader,
                              set_has(leaders, first) ? first : set_first(leaders), TERM_NONE,
@@ -80,9 +80,9 @@ bool startup_is_in_progress(const struct startup *self) {
     return !self->is_ready && self->deadline_us != TIME_NEVER;
 }
 
-/* Has the cluster a leader that has lasted, and has every running member a role? */
+/* Returns true if the cluster has a stable leader and every running member has a role. */
 static bool has_formed(const struct startup *self) {
-    /* Nodes that keep working side by side are for the judges. */
+    /* If several nodes keep working concurrently, leave that to the checkers. */
     if (has_roles_by_work(self) && service_election_is_overdue(self->service))
         return true;
 
@@ -90,9 +90,8 @@ static bool has_formed(const struct startup *self) {
            first_leader_is_stable(&self->first_leader, self->host->sim.network.now_us);
 }
 
-/* ---- what holds it up ---- */
+/* ---- describing delays ---- */
 
-/* Returns the first member without a role of whose `state` command this holds, or NODE_NONE. */
 static uint8_t first_failing(const struct startup *self,
                              bool (*predicate)(const struct state_failure *failure)) {
     for (uint8_t id = 0; id < self->host->header.elect.nodes; id++) {
@@ -103,14 +102,13 @@ static uint8_t first_failing(const struct startup *self,
     return NODE_NONE;
 }
 
-/* Is the start held up by a `state` command that is broken? */
 static bool is_state_command_broken(const struct startup *self) {
     return !actions_has_pending_setup(self->actions) &&
            first_failing(self, state_failure_is_crash) != NODE_NONE;
 }
 
-/* Adds the first reason why the cluster does not count as started.  Returns the member whose log
- * may say more, or NODE_NONE. */
+/* Appends the first reason why the cluster has not started.  Returns the member whose log may
+ * explain it, or NODE_NONE. */
 static uint8_t describe_system(const struct startup *self, bool has_begun, struct text *out) {
     const struct first_leader *first = &self->first_leader;
     if (actions_has_pending_setup(self->actions))
@@ -173,7 +171,6 @@ static void describe_with_log(const struct startup *self, struct text *out) {
         query_append_log_tail(self->host, suspect, out);
 }
 
-/* Is it the system's nodes that are waited for, rather than the copies of a service? */
 static bool awaits_system(const struct startup *self) {
     if (has_store(self))
         return !self->service->instance[0].should_run;
@@ -198,10 +195,10 @@ bool startup_is_broken(const struct startup *self) {
            (client_fails || is_state_command_broken(self));
 }
 
-/* ---- ten times a second ---- */
+/* ---- ticks ---- */
 
-/* Moves the leadership away from the first member, if the header asks for that.  Returns true until
- * it is done, or has failed.  The clients begin only afterwards, so that it costs no write. */
+/* Moves leadership away from the first member, if the header requests that.  Returns true until it
+ * has succeeded or failed.  The clients start only afterwards, so that no write is affected. */
 static bool awaits_switchover(struct startup *self) {
     const struct network *ring = &self->host->sim.network;
     const struct kinds *kinds = &self->host->header.programs.kinds;
@@ -240,7 +237,8 @@ static bool awaits_switchover(struct startup *self) {
     return false;
 }
 
-/* Has it formed, told its settings, and taken writes?  The time for the settings is extra. */
+/* Returns true once the system has formed, reported its settings and accepted writes.  Waiting for
+ * the settings extends the deadline. */
 static bool system_has_started(struct startup *self) {
     if (!has_formed(self))
         return false;
@@ -251,7 +249,7 @@ static bool system_has_started(struct startup *self) {
     return false;
 }
 
-/* The last step of the start, while the cluster serves. */
+/* The last startup step, once the cluster is serving. */
 static enum err await_application(struct startup *self, struct err_info *info) {
     struct network *ring = &self->host->sim.network;
     self->is_ready = application_await(&self->application, self->first_leader.node);
@@ -264,15 +262,15 @@ static enum err await_application(struct startup *self, struct err_info *info) {
     return application_check_start(&self->application, info);
 }
 
-/* Is it held up by elections that have gone wrong, rather than by something before them? */
+/* Returns true if the start is delayed by contested elections rather than by an earlier problem. */
 static bool is_contended(const struct startup *self) {
     return set_is_empty(query_without_role(self->host)) && !has_formed(self) &&
            (first_leader_is_flapping(&self->first_leader) ||
             set_count(query_distinct_leaders(self->host)) > 1);
 }
 
-/* Emits READY once the cluster has started: it has formed, and writes succeed.  If that has not
- * come by self->deadline_us, it reports an error, once.  An application has a limit of its own. */
+/* Emits READY once the cluster has formed and writes succeed.  If that has not happened by the
+ * deadline, reports an error once.  An application has its own deadline. */
 static enum err check_ready(struct startup *self, struct err_info *info) {
     struct network *ring = &self->host->sim.network;
     struct text text = text_init(info->text, sizeof info->text);
@@ -302,7 +300,8 @@ static enum err tick_work(struct startup *self, struct err_info *info) {
     return err;
 }
 
-/* One's own system that prints its work has to start both as a system and as a service does. */
+/* A user-defined system with work patterns must meet the start conditions of both a system and a
+ * service. */
 static enum err tick_custom_system(struct startup *self, struct err_info *info) {
     startup_track_leader(self);
     self->service->is_blocked_by_system = !self->is_ready && !system_has_started(self);
@@ -311,7 +310,6 @@ static enum err tick_custom_system(struct startup *self, struct err_info *info) 
     return err == ERR_NONE ? tick_work(self, info) : err;
 }
 
-/* Holds the store of a service to the limit, and then lets the service do what is due. */
 static enum err tick_service(struct startup *self, struct err_info *info) {
     startup_track_leader(self);
     if (!awaits_system(self) || system_has_started(self))

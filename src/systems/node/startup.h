@@ -1,8 +1,9 @@
-/* Decides when a cluster has started, and tells what holds it up until then.
+/* Decides when a cluster has started, and describes what it is still waiting for.
  *
- * A real system has started once every member has a role, a leader has lasted, and writes succeed.
- * Then its application is started, if it has one, and has to be served.
- * A service decides that itself.  All calls need the cluster's lock; times are cluster time. */
+ * A real system has started once every member has a role, a leader is stable, and writes succeed.
+ * Its application, if any, is then started and must succeed too.  A service decides this itself.
+ * All calls need the cluster's lock.  Times are cluster time.
+ */
 #pragma once
 
 #include <stdbool.h>
@@ -28,41 +29,41 @@ struct startup {
     struct application application;
 
     bool is_ready;       /* EVENT_READY was emitted */
-    int64_t deadline_us; /* it is ready by then, or that is an error; TIME_NEVER */
+    int64_t deadline_us; /* not being ready by then is an error; may be TIME_NEVER */
     struct first_leader first_leader;
     struct settings_query settings;
     struct state_failure state_failure[NODES_MAX];
 
-    bool is_switchover_pending; /* the lead has yet to move away from the first member */
+    bool is_switchover_pending; /* leadership must still move away from the first member */
     int switchover_attempts;
-    int64_t switchover_deadline_us; /* the last attempt may take so long; 0: there was none */
+    int64_t switchover_deadline_us; /* for the latest attempt; 0: none yet */
 };
 
-/* Begins at time 0.  The host has the header. */
+/* Initializes `self` at time 0.  host->header must be set. */
 void startup_init(struct startup *self, struct host *host, struct actions *actions,
                   const struct workload *workload, struct service *service);
 
-/* Call it with each line of a member.  Returns true if the line tells that its `state` command has
- * failed or what its settings are, and so needs no further handling. */
+/* Call with each line from a member.  Returns true if the line was consumed: a failure of the
+ * `state` command, or a settings reply. */
 bool startup_handle_line(struct startup *self, uint8_t id, const char *line);
 
-/* Notes who leads a cluster that has not started yet. */
+/* Records the current leader of a cluster that has not started yet. */
 void startup_track_leader(struct startup *self);
 
-/* Call it after a fault, after which a slow start is no error. */
+/* Call after a fault, since a slow start is then no longer an error. */
 void startup_cancel_deadline(struct startup *self);
 
-/* Has it yet to start, with no fault so far? */
+/* Returns true if the cluster has not started yet and no fault has been injected. */
 bool startup_is_in_progress(const struct startup *self);
 
-/* Adds the first reason why it has not started.  `has_begun` says that cluster time has begun, so
- * that the nodes have roles. */
+/* Appends the first reason why the cluster has not started.  `has_begun` means that cluster time is
+ * running, so the nodes have roles. */
 void startup_describe(const struct startup *self, bool has_begun, struct text *out);
 
-/* Does a client or a `state` command that is broken keep it from starting? */
+/* Returns true if a broken client or `state` command prevents the start. */
 bool startup_is_broken(const struct startup *self);
 
-/* Call it ten times a second, also after the start.  It emits EVENT_READY, or an error if at the
- * limit the nodes still contend for the lead.  The run must end after ERR_START_FAILED (something
- * else has held it up until the limit) and ERR_USAGE (a command is broken, or cannot be judged). */
+/* Call ten times a second, also after the start.  Emits EVENT_READY, or an error event if the nodes
+ * are still competing for leadership at the deadline.  The run must end after ERR_START_FAILED (the
+ * deadline passed for another reason) or ERR_USAGE (a command is broken or cannot be checked). */
 enum err startup_tick(struct startup *self, struct err_info *info);

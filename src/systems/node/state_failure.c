@@ -1,4 +1,4 @@
-/* Counts the failures of a `state` command, which its member starts anew five times a second. */
+/* Counts the failures of a `state` command, which its member restarts five times a second. */
 #include "systems/node/state_failure.h"
 
 #include <string.h>
@@ -11,7 +11,7 @@ enum { REPEATED_FAILURES = 2, CRASH_FAILURES = 8 };
 
 bool state_failure_handle_line(struct state_failure *self, const char *line) {
     static const char prefix[] = "state-fails ";
-    /* The member itself says `unknown` after each failure. */
+    /* The member itself reports `unknown` after each failure. */
     if (text_starts_with(line, "state ") && !text_equal(line, "state " ROLE_NAME_UNKNOWN))
         self->count = 0;
     if (!text_starts_with(line, prefix))
@@ -26,7 +26,7 @@ bool state_failure_is_repeated(const struct state_failure *self) {
     return self->count >= REPEATED_FAILURES;
 }
 
-/* Is this how a client complains that its server is not there, or not ready? */
+/* Returns true if `error` looks like a client's message for a server that is down or not ready. */
 static bool is_connection_error(const char *error) {
     static const char *const keywords[] = { "connect",     "refused",  "timeout",
                                             "timed out",   "deadline", "starting",
@@ -44,7 +44,8 @@ bool state_failure_is_crash(const struct state_failure *self) {
     if (self->count < CRASH_FAILURES || error == NULL)
         return false;
 
-    /* These are the shell's: it cannot run the command, whatever its name is. */
+    /* Statuses 126 and 127 mean that the shell cannot run the command, whatever words its name
+     * contains. */
     const bool is_missing = text_starts_with(self->description, "exits with 126:") ||
                             text_starts_with(self->description, "exits with 127:");
     return is_missing || !is_connection_error(error);

@@ -17,8 +17,8 @@
 #include "systems/node/query.h"
 #include "systems/subject/trace/events.h"
 
-/* Cuts a last word such as "voters=A,B,C" off a line of a member's state command, and returns the
- * nodes that it names.  Without that word, or if it names a stranger, there are none. */
+/* Removes a final word such as "voters=A,B,C" from `line` and returns the nodes that it lists.
+ * Returns the empty set if there is no such word or it names an unknown node. */
 static struct node_set strip_voters(struct host *host, uint8_t id, char *line) {
     static const char key[] = " voters=";
     struct node_set voters = SET_EMPTY;
@@ -114,16 +114,15 @@ bool state_line_report(struct host *host, uint8_t id, const struct state_line *l
         state.term = line->term;
     }
 
-    /* Once any member's line has had a LEADER, a line without one means "follows nobody".  So
-     * does that of a member that cannot answer.  Otherwise the state command just does not tell.
-     * host_handle_state() reads node->names_leader for `names_no_leader` in ROLE events, which says
-     * that this node does not tell whom it follows.  It only ever sets the flag, so we assign it
-     * here: it must be cleared again when "starting" is over. */
+    /* Once any member has printed a LEADER, a line without one means "follows nobody", as does the
+     * line of a member that is not responding.  Otherwise the leader is simply not reported.
+     * host_handle_state() derives `names_no_leader` in ROLE events from node->names_leader, but
+     * never clears that flag.  Assign it here, because it must be cleared when "starting" ends. */
     node->names_leader = reports_leaders || !is_responding;
     if (node->names_leader)
         state.fields |= STATE_HAS_LEADER;
 
-    /* A member that cannot answer has not changed its mind about the voters. */
+    /* A member that is not responding keeps its last view of the voters. */
     if (is_responding)
         state.fields |= STATE_HAS_VOTERS;
 

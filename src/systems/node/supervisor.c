@@ -1,8 +1,9 @@
 /* Runs the start command, the actions and the components of one member.
  *
- * Each runs in a group of its own, and its output is the node's log, which is our stderr.  What
- * they leave behind becomes our child, so that all processes of the service descend from us.  The
- * state command and the clients do not, and so are never taken for a component. */
+ * Each runs in its own process group and writes to the node's log, which is our stderr.  We adopt
+ * their orphans, so all processes of the service descend from us.  The state command and the
+ * clients do not, and so are never mistaken for a component.
+ */
 #include "systems/node/supervisor.h"
 
 #ifdef __linux__
@@ -33,15 +34,16 @@
 #include "systems/subject/trace/impact.h"
 
 enum { LINE_BYTES = 200 };
-#define WATCH_MS 100      /* how often a component that is down or paused is looked at */
-#define STOP_TIMEOUT_S 90 /* then a component that has not shut down is killed, as by systemd */
+#define WATCH_MS 100 /* poll interval for a component that is down or paused */
+/* A component that has not shut down by then is killed, as systemd does. */
+#define STOP_TIMEOUT_S 90
 /* While this file exists, the start command should not restart the server. */
 #define SERVER_STOPPED_PATH "/run/server-stopped"
 
 struct child {
-    pid_t group;     /* its first process has the same id; 0: it has not been started */
-    bool is_running; /* that process */
-    int status;      /* once it no longer does */
+    pid_t group;     /* also the pid of its leader; 0: not started */
+    bool is_running; /* the group leader */
+    int status;      /* valid after it exits */
 };
 
 struct supervisor {
@@ -52,18 +54,18 @@ struct supervisor {
     FILE *settings_output;                 /* in memory; NULL unless that verb runs */
     struct child revived[COMPONENT_COUNT]; /* the verbs `manager` and `server` */
     enum component_status status[COMPONENT_COUNT];
-    int64_t next_watch_ns; /* when these are next looked at */
+    int64_t next_watch_ns;
     struct graceful_stop {
-        int count; /* of the component's processes; 0: it is not shutting down */
+        int count; /* the component's processes; 0: not shutting down */
         int64_t until_ns;
     } stop[COMPONENT_COUNT];
     bool is_stopping;
     bool outlives_service; /* a component has been killed, which may end the start command */
 
     long action_id;
-    bool is_setup_step; /* the action is one that runs once, and so no fault */
+    bool is_setup_step; /* the action is a one-time setup step, not a fault */
     int output;         /* the action's stdout and stderr; -1: none */
-    char line[2048];    /* the beginning of the last line there that is not blank */
+    char line[2048];    /* the start of the last non-blank line of `output` */
     bool line_has_ended;
 };
 
@@ -73,8 +75,8 @@ static void reply(const char *text) {
 
 /* ---- children --------------------------------------------------------------------------- */
 
-/* Gives an action its target, and a way to the node's log that passes by its own output.  What it
- * leaves running can write there without being taken for the action's last line. */
+/* Sets $TARGET, and $LOG_FD as a direct path to the node's log.  Background processes of the action
+ * can write there without their output being mistaken for its last line. */
 static void prepare_action(const char *target) {
     enum { FIRST_FD_ABOVE_SHELL = 20 };
     const int log = fcntl(STDERR_FILENO, F_DUPFD, FIRST_FD_ABOVE_SHELL);
@@ -101,8 +103,8 @@ static struct child spawn(const char *command, const char *verb, const char *tar
     sandbox_io_exec_shell(command, verb, input, output, output);
 }
 
-/* Signals a child's group, or the child itself if it has not made its group yet.  Returns false if
- * nothing is left of it. */
+/* Signals a child's process group, or the child itself if it has not created its group yet.
+ * Returns false if no process is left. */
 static bool signal_child(const struct child *child, int signal_number) {
     if (child->group == 0)
         return false;
@@ -110,7 +112,7 @@ static bool signal_child(const struct child *child, int signal_number) {
            (child->is_running && kill(child->group, signal_number) == 0);
 }
 
-/* Notes the end of a process.  Returns whether it was this child. */
+/* Records an exit.  Returns true if `pid` is this child. */
 static bool record_exit(struct child *child, pid_t pid, int status) {
     if (child->group != pid || !child->is_running)
         return false;
@@ -120,7 +122,6 @@ static bool record_exit(struct child *child, pid_t pid, int status) {
     return true;
 }
 
-/* Tells ringleader of a component, whose status is this from now on. */
 static void report_component(struct supervisor *self, enum component component,
                              enum component_status status, const char *keyword, int number) {
     self->status[component] = status;
@@ -129,8 +130,8 @@ static void report_component(struct supervisor *self, enum component component,
     reply(text_temp("%s %d %d", keyword, (int)component, number));
 }
 
-/* Waits for all processes that have ended.  The verb `manager` must stay in the foreground, but
- * `server` may leave the work to somebody else. */
+/* Reaps all exited processes.  The verb `manager` must stay in the foreground, but `server` may
+ * delegate and exit. */
 static void reap(struct supervisor *self) {
     int status;
     for (pid_t pid; (pid = waitpid(-1, &status, WNOHANG)) > 0;) {
@@ -199,8 +200,8 @@ static void log_action_output(struct supervisor *self) {
     track_last_line(self, bytes, (size_t)count);
 }
 
-/* Forgets the action.  A server that it has started may go on printing, and `cat` then carries that
- * to the log. */
+/* Detaches from the action.  A server that it started may keep printing, so a `cat` process copies
+ * the remaining output to the log. */
 static void release_action(struct supervisor *self) {
     log_action_output(self);
     if (self->line[0] != '\0' && !self->line_has_ended)
@@ -240,7 +241,6 @@ static void begin_settings(struct supervisor *self) {
         spawn(self->commands.verb, "settings", NULL, -1, fileno(self->settings_output));
 }
 
-/* Passes its lines on, once it has ended. */
 static void poll_settings(struct supervisor *self) {
     if (self->settings_output == NULL || self->settings.is_running)
         return;
@@ -273,7 +273,7 @@ static void kill_component(struct supervisor *self, enum component component) {
         sandbox_io_report_impact(IMPACT_PROCESSES_KILLED, (uint64_t)count);
         self->stop[component].count = 0;
         self->outlives_service = true;
-        self->revived[component].is_running = false; /* its end is no news */
+        self->revived[component].is_running = false; /* its exit is expected */
     }
     report_component(self, component, count > 0 ? COMPONENT_IS_DOWN : self->status[component],
                      "killed", count);
@@ -292,12 +292,12 @@ static void stop_component(struct supervisor *self, enum component component, in
 
     self->status[component] = COMPONENT_RUNS;
     self->outlives_service = true;
-    self->revived[component].is_running = false; /* its end is no news */
+    self->revived[component].is_running = false; /* its exit is expected */
     self->stop[component] =
         (struct graceful_stop){ count, sys_real_ns() + STOP_TIMEOUT_S * NS_PER_S };
 }
 
-/* Tells when a graceful shutdown has ended, or ends it by force. */
+/* Reports when a graceful shutdown has finished, or kills the component after the timeout. */
 static void poll_graceful_stop(struct supervisor *self, enum component component) {
     struct graceful_stop *stop = &self->stop[component];
     const bool any_remaining = components_are_stopping(self->commands.components, component);
@@ -329,7 +329,7 @@ static void resume_component(struct supervisor *self, enum component component) 
     report_component(self, component, COMPONENT_RUNS, "resumed", 0);
 }
 
-/* Runs a component's verb, unless the system has been quicker. */
+/* Runs a component's verb, unless the system has already restarted the component. */
 static void revive_component(struct supervisor *self, enum component component) {
     (void)unlink(SERVER_STOPPED_PATH);
     if (self->status[component] != COMPONENT_IS_DOWN || self->revived[component].is_running ||
@@ -338,12 +338,12 @@ static void revive_component(struct supervisor *self, enum component component) 
 
     self->revived[component] =
         spawn(self->commands.verb, component_name(component), NULL, -1, STDERR_FILENO);
-    /* That verb is the manager, whereas a server is back only once it is seen. */
+    /* The verb itself is the manager, whereas a server is back only once its process is seen. */
     if (component == COMPONENT_MANAGER)
         report_component(self, component, COMPONENT_RUNS, "back", 0);
 }
 
-/* Tells of what the system itself has done to a component that is down or paused. */
+/* Reports changes that the system itself made to a component that is down or paused. */
 static void watch_components(struct supervisor *self) {
     struct components *components = self->commands.components;
     if (self->is_stopping || sys_real_ns() < self->next_watch_ns)
@@ -406,7 +406,7 @@ static bool signal_service(const struct supervisor *self, int signal_number) {
     return signal_child(&self->service, signal_number) || any_remaining;
 }
 
-/* What is paused could not obey SIGTERM, so it gets SIGCONT as well, as it would from systemd. */
+/* A paused process cannot handle SIGTERM, so it also gets SIGCONT, as with systemd. */
 static void handle_signals(struct supervisor *self) {
     struct signalfd_siginfo signal;
     while (read(self->signals, &signal, sizeof signal) == (ssize_t)sizeof signal) {
@@ -420,16 +420,16 @@ static void handle_signals(struct supervisor *self) {
     }
 }
 
-/* Is the node's life over?  A clean stop is when all those groups are gone. */
+/* A graceful stop is complete when all process groups of the service are gone. */
 static bool should_exit(const struct supervisor *self) {
     if (self->is_stopping)
         return !signal_service(self, 0);
     return self->service.group != 0 && !self->service.is_running && !self->outlives_service;
 }
 
-/* Returns how long the loop may sleep, or -1 if only news need wake it. */
+/* Returns the poll timeout, or -1 to wait for input only. */
 static int sleep_ms(const struct supervisor *self) {
-    enum { STOPPING_POLL_MS = 20 }; /* the last of a group need not be our child */
+    enum { STOPPING_POLL_MS = 20 }; /* the last process of a group may not be our child */
     if (self->is_stopping)
         return STOPPING_POLL_MS;
 

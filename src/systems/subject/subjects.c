@@ -1,4 +1,5 @@
-/* The tables of a real system and of a service.  Each part is made in the folder of its name. */
+/* Subject tables of real systems and services.  Each part is defined in the folder of the same
+ * name. */
 #include "systems/subject/subjects.h"
 
 #include "core/trace/property.h"
@@ -16,7 +17,7 @@
 #include "systems/subject/tui/service.h"
 #include "systems/subject/tui/system.h"
 
-/* From outside, too little is seen of votes and leases to judge these. */
+/* Votes and leases are not observable from outside, so these properties cannot be checked. */
 #define UNOBSERVABLE_PROPERTIES                                                                    \
     (PROPERTY_BIT(QUORUM_CERTIFICATE) | PROPERTY_BIT(LEASE_WITHIN_VOTES) |                         \
      PROPERTY_BIT(KNOWN_LEADER) | PROPERTY_BIT(FENCING) | PROPERTY_BIT(FIRST_ELECTION))
@@ -52,7 +53,7 @@ const struct subject subject_service = {
     .describe = &service_describe,
     .tui = &service_tui,
     .report = &service_report,
-    /* Only its store has terms, and that is not under test. */
+    /* Only the store has terms, and the store's election is not under test. */
     .exempt_properties =
         UNOBSERVABLE_PROPERTIES | PROPERTY_BIT(ELECTION_SAFETY) | PROPERTY_BIT(VOTE_AND_TERM),
     .custom_properties = { work_properties, service_properties },

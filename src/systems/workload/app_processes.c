@@ -1,4 +1,5 @@
-/* Each process has its own pseudo-terminals, which outlast its restarts. */
+/* Runs the application's processes.  Each has its own pseudo-terminals, which persist across
+ * restarts. */
 #include "systems/workload/app_processes.h"
 
 #ifdef __linux__

@@ -1,10 +1,14 @@
-/* Runs the processes of the user's application in its sandbox, and restarts those that exit.
+/* Runs the processes of the user's application in its sandbox, and restarts those that exit.  Linux
+ * only.
  *
- * ringleader gets these lines, where N is the index of the --app, from 0:
- *   process N started TIME    at each start
- *   process N LINE            a `work`, `said` or `exit` line of instance_output.h
- *   clock TIME                no line that follows has an earlier time
- * The time of a line is that at which it was read.  Only for Linux. */
+ * ringleader receives these lines, where N is the index of the --app, from 0:
+ *
+ *     process N started TIME    at each start
+ *     process N LINE            a `work`, `said` or `exit` line (instance_output.h)
+ *     clock TIME                no later line has an earlier time
+ *
+ * The time of an output line is when it was read.
+ */
 #pragma once
 
 #include <poll.h>
@@ -22,25 +26,24 @@ enum { APP_STREAMS_MAX = APP_PROCESSES_MAX * INSTANCE_STREAMS };
 struct app_processes {
     int count;
     struct app_child {
-        const char *command; /* for a shell; borrowed */
-        pid_t pid;           /* and its group; 0: it does not run */
-        int64_t start_us;    /* when it is started, if it does not run */
+        const char *command; /* shell command; borrowed */
+        pid_t pid;           /* also its process group; 0: not running */
+        int64_t start_us;    /* when to start it, if it is not running */
         struct instance_output output;
     } child[APP_PROCESSES_MAX];
-    int64_t clock_us;   /* of the last `clock` */
-    int64_t matched_us; /* when a pattern has last matched, in any process */
+    int64_t clock_us;
+    int64_t matched_us; /* time of the last pattern match in any process */
 };
 
 /* Prepares a process for each command before the first "".  Several processes log to app-1.log,
- * app-2.log ... in `log_folder`.  A single one logs to our stderr, as all do if the folder is NULL.
- * Returns ERR_WRITE, or an error of instance_output_open().  Nothing is ever closed: it all ends
- * with the sandbox. */
+ * app-2.log ... in `log_folder`.  A single process logs to our stderr, as do all if the folder is
+ * NULL.  Returns ERR_WRITE or an error of instance_output_open().  Nothing needs closing, since
+ * everything ends with the sandbox. */
 enum err app_processes_open(struct app_processes *self,
                             const char *const commands[APP_PROCESSES_MAX],
                             const char *const patterns[PATTERN_KINDS], const char *log_folder,
                             struct err_info *info);
 
-/* Fills in the descriptors on which their output arrives, and returns how many there are. */
 unsigned app_processes_fill_pollfds(const struct app_processes *self,
                                     struct pollfd fds[APP_STREAMS_MAX]);
 
@@ -48,5 +51,5 @@ unsigned app_processes_fill_pollfds(const struct app_processes *self,
  * if there may be more.  now_us is real time. */
 bool app_processes_poll(struct app_processes *self, int64_t now_us);
 
-/* Takes the end of any child, with the status that a shell would report. */
+/* Handles the exit of any child.  `status` is as a shell reports it. */
 void app_processes_handle_exit(struct app_processes *self, pid_t pid, int status, int64_t now_us);

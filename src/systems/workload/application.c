@@ -1,4 +1,4 @@
-/* instance_output.h and requests.h list the lines that are taken here. */
+/* Handles the lines listed in instance_output.h and requests.h. */
 #include "systems/workload/application.h"
 
 #include <string.h>
@@ -22,11 +22,11 @@
 #include "systems/workload/patterns.h"
 #include "systems/workload/repeats.h"
 
-#define FLUSH_INTERVAL_US (80 * US_PER_MS) /* these two are the least times between such events */
+#define FLUSH_INTERVAL_US (80 * US_PER_MS) /* minimum intervals between events */
 #define STATUS_INTERVAL_US (500 * US_PER_MS)
-#define START_TIMEOUT_US                                                                           \
-    (60 * US_PER_S) /* it has so long to be served, or --set patience if longer */
-/* One of several processes has started once it works, or has run for so long without an exit. */
+#define START_TIMEOUT_US (60 * US_PER_S) /* or --set wait-timeout, if that is longer */
+/* With several processes, each counts as started once it works or has run this long without
+ * exiting. */
 #define PROCESS_START_US (10 * US_PER_S)
 enum { EXITS_MAX = 3 };
 
@@ -38,7 +38,6 @@ static const struct system_setup *setup_of(const struct application *self) {
     return system_setup(&self->host->header);
 }
 
-/* Reads a real time, and returns it as cluster time. */
 static int64_t parse_time_us(const struct application *self, const char **at) {
     return instance_output_cluster_us(instance_output_parse_number(at), network_of(self)->now_us);
 }
@@ -54,7 +53,7 @@ static struct event event_of(const struct application *self, enum system_event_k
     return event;
 }
 
-/* The state measures the same baseline from the same events. */
+/* The cluster state computes the same baseline from the same events. */
 static void emit(struct application *self, struct event *event, bool is_ready) {
     if (!is_ready)
         app_baseline_event(&self->baseline, event);
@@ -80,7 +79,7 @@ static void emit_status(struct application *self, int64_t clock_us) {
     struct system_event *fields = system_event(&event);
     struct app_status *status = app_status(&event);
 
-    /* What the application prints says more than the failure of a request. */
+    /* The application's own output is more informative than a failed request. */
     for (uint8_t i = 0; i < APP_SOURCES; i++) {
         const char *line = repeats_find(&self->source[i].errors, clock_us);
         if (line[0] != '\0' && !stderr_tail_is_error_line(status->error) &&
@@ -105,7 +104,7 @@ static void emit_status(struct application *self, int64_t clock_us) {
 
 /* ---- lines ---- */
 
-/* All that has happened until clock_us is reported. */
+/* Everything up to clock_us has been reported. */
 static void on_clock(struct application *self, int64_t clock_us, bool is_ready) {
     if (clock_us < self->flushed_us + FLUSH_INTERVAL_US)
         return;
@@ -126,7 +125,7 @@ static void add_pending(struct pending_count *self, int64_t count, int64_t t_us)
 
 static void on_served(struct application *self, uint8_t source, int64_t count, int64_t served_us,
                       bool is_ready) {
-    /* What it prints at a good start comes again after each exit, and is no error either. */
+    /* Lines printed during a successful start recur after each restart, and are not errors. */
     for (uint8_t i = 0; i < APP_SOURCES && !is_ready; i++)
         repeats_clear(&self->source[i].errors,
                       i != APP_REQUESTS &&
@@ -153,7 +152,7 @@ static void on_work(struct application *self, uint8_t source, const char *at, bo
     fields->work_kind = (uint8_t)kind;
     job_history_annotate_app(self->jobs, &event);
 
-    /* A worker can be quicker than the producer's line. */
+    /* A worker's line may arrive before the producer's. */
     self->has_paired |=
         kind == WORK_BEGINS ? fields->job_status >= JOB_FINISHED : fields->job_number > 0;
     emit(self, &event, is_ready);
@@ -230,13 +229,14 @@ void application_handle_line(struct application *self, const char *line, bool is
         network_note(network_of(self), NOTE_WARNING, text_temp("your application %s", rest));
 }
 
-/* ---- the start ---- */
+/* ---- startup ---- */
 
 static bool has_worked(const struct application *self, uint8_t source) {
     return self->baseline.source[source].count > 0;
 }
 
-/* Returns a process that has yet to start, or APP_SOURCES.  A lone one has if requests succeed. */
+/* Returns a process that has not started yet, or APP_SOURCES.  A single process counts as started
+ * once requests succeed. */
 static uint8_t find_unstarted(const struct application *self) {
     const uint8_t count = setup_of(self)->app_count;
     uint8_t found = APP_SOURCES;
@@ -253,8 +253,8 @@ static uint8_t find_unstarted(const struct application *self) {
     return found;
 }
 
-/* Adds which option has not had its effect, if any.  A check that rested on it would always pass.
- */
+/* Describes the first option that has had no effect yet, if any.  A check based on it would always
+ * pass. */
 static void describe_unmatched(const struct application *self, struct text *out) {
     const struct system_setup *setup = setup_of(self);
     const char *const patterns[PATTERN_KINDS] = { setup->works, setup->begins, setup->ends };
@@ -282,7 +282,7 @@ static bool has_started(const struct application *self) {
     return unmatched.length == 0 && find_unstarted(self) == APP_SOURCES;
 }
 
-/* Is it clear that the baseline will not be complete in time?  The run is then inconclusive. */
+/* Returns true if the baseline cannot be completed in time.  The run is then inconclusive. */
 static bool is_too_sparse(const struct application *self) {
     const struct app_baseline *baseline = &self->baseline;
     const int64_t now_us = network_of(self)->now_us;
@@ -328,7 +328,7 @@ void application_describe_start(const struct application *self, struct text *out
         text_add(out, "the baseline of your application is being measured");
 }
 
-/* Adds the last output of each process that can be to blame. */
+/* Appends the last output of each process that may be at fault. */
 static void describe_output(const struct application *self, struct text *out) {
     const uint8_t count = setup_of(self)->app_count, unstarted = find_unstarted(self);
     for (uint8_t i = 0; i < count; i++) {
@@ -352,7 +352,7 @@ enum err application_check_start(const struct application *self, struct err_info
         time_max(self->host->header.programs.wait_timeout_us, START_TIMEOUT_US);
     const int64_t waited_us = network_of(self)->now_us - self->requested_us;
 
-    /* One process may rightly exit until another one is up. */
+    /* A process may legitimately keep exiting until another one is up. */
     const bool keeps_exiting = process != APP_SOURCES && self->source[process].exits >= EXITS_MAX &&
                                self->source[process].started_us == 0 &&
                                (count == 1 || waited_us >= PROCESS_START_US);

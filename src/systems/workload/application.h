@@ -1,7 +1,8 @@
-/* Makes events of what the sandbox of the user's application reports, and decides when it has
- * started.  That sandbox runs it as it would a copy of a service (node/member.c).
+/* Turns the reports from the application's sandbox into events, and decides when the application
+ * has started.  The sandbox runs it like a service instance (node/member.c).
  *
- * All calls need the cluster's lock; times are cluster time. */
+ * All calls need the cluster's lock.  Times are cluster time.
+ */
 #pragma once
 
 #include <stdbool.h>
@@ -18,54 +19,57 @@
 #include "systems/workload/repeats.h"
 
 enum application_stage {
-    APPLICATION_NOT_REQUESTED, /* there is none, or the cluster does not serve yet */
-    APPLICATION_REQUESTED,     /* the owner is to start its sandbox, and to set the next stage */
+    APPLICATION_NOT_REQUESTED, /* there is no application, or the cluster is not serving yet */
+    APPLICATION_REQUESTED,     /* the owner must start the sandbox and set the next stage */
     APPLICATION_RUNNING,
 };
 
-/* Successes or errors that have no event yet. */
+/* Successes or errors not yet reported in an event. */
 struct pending_count {
     uint32_t count;
     int64_t last_us;
 };
 
-/* One of its processes, or its requests. */
+/* One process of the application, or the --request runner. */
 struct application_source {
     struct pending_count served, failed;
     struct repeats errors;
 
-    /* For its start. */
-    int64_t started_us; /* of its present incarnation; 0: it has none */
+    /* For startup detection. */
+    int64_t started_us; /* start of the current incarnation; 0: not running */
     uint32_t exits;
     char last_line[APP_LINE_BYTES];
 };
 
-/* It begins all zero, but for the first three. */
+/* Initialize to zero, then set the first three members. */
 struct application {
     struct host *host; /* borrowed, as are the next two */
     struct job_history *jobs;
     const struct app_flows *flows;
     enum application_stage stage;
-    uint8_t entry_node;                          /* the node to which {host} and localhost lead */
-    int64_t requested_us, flushed_us, status_us; /* the last two as of the last such events */
+    uint8_t entry_node; /* the node that {host} and localhost point to */
+    /* The last two: time of the last flush and status event. */
+    int64_t requested_us, flushed_us, status_us;
     struct app_baseline baseline;
     struct application_source source[APP_SOURCES];
     bool has_matched[WORK_ENDS + 1]; /* by enum work_kind */
-    bool has_paired;                 /* some job has had both of its lines */
+    bool has_paired;                 /* some job has logged both its begin and its end */
 
-    uint8_t blocked_on; /* the node on which a connection waits, or NODE_NONE */
+    uint8_t blocked_on; /* the node that a connection is blocked on, or NODE_NONE */
     int64_t blocked_since_us;
     char intermediary[APP_PROCESS_NAME_BYTES]; /* see network/intermediary.h */
 };
 
-/* Call it while the cluster serves with this leader, but has not started.  The first call asks for
- * the application's start.  Returns true if faults may begin, as they may without one. */
+/* Call while the cluster is serving under `leader` but is not ready yet.  The first call requests
+ * the application's start.  Returns true once faults may begin, or immediately if there is no
+ * application. */
 bool application_await(struct application *self, uint8_t leader);
-/* Takes a line of its sandbox, and emits at most 2 * APP_SOURCES + 1 events.  `is_ready`: the
- * cluster has started. */
+/* Handles a line from the sandbox, emitting at most 2 * APP_SOURCES + 1 events.  `is_ready` means
+ * that the cluster has started. */
 void application_handle_line(struct application *self, const char *line, bool is_ready);
 
-/* Adds what its start waits for. */
+/* Appends what the application's startup is waiting for. */
 void application_describe_start(const struct application *self, struct text *out);
-/* Returns ERR_USAGE, with its last output, if it is pointless to wait for its start any longer. */
+/* Returns ERR_USAGE, quoting the application's last output, if waiting any longer for its start is
+ * pointless. */
 enum err application_check_start(const struct application *self, struct err_info *info);

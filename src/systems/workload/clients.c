@@ -1,9 +1,9 @@
 /* Finds writes that a real system has acknowledged and then lost.  Each node has a client that
- * writes the numbers 1, 2, 3 ... one at a time, from a common counter.  After a fault, all
- * clients read the numbers back; such a round is a "reading".
+ * writes numbers from a shared counter (1, 2, 3 ...) one at a time.  After a fault, all clients
+ * read the numbers back in a "read round".
  *
- * A read is "whole" if it has ended without an error, and "fresh" if it also has a number that was
- * asked for after reading.until_us, so that its replica does not merely lag.
+ * A read is "complete" if it ended without an error.  It is "fresh" if it also contains a number
+ * invoked after the round's until_us, which shows that its replica is not merely lagging.
  */
 #include "systems/workload/clients.h"
 
@@ -48,7 +48,7 @@ static bool emit(struct clients *self, enum system_event_kind kind, uint8_t node
     return true;
 }
 
-/* Does the same for the batch of a client, whose event is SERVED for either kind. */
+/* Like emit(), for a client's batch.  The event is SERVED for both kinds. */
 static bool emit_served(struct clients *self, enum system_event_kind kind, uint8_t client) {
     struct batch *batch = &self->served[kind == SYSTEM_EVENT_LOST][client];
     if (batch->count == 0)
@@ -62,7 +62,6 @@ static bool emit_served(struct clients *self, enum system_event_kind kind, uint8
     return true;
 }
 
-/* Emits all batches of one kind: two for each node, and one for each client. */
 static void emit_all(struct clients *self, enum system_event_kind kind) {
     for (uint8_t i = 0; i < 2 * CLIENTS_MAX; i++)
         (void)emit(self, kind, i / 2, i % 2 != 0);
@@ -86,8 +85,8 @@ static void extend(struct batch *batch, const struct write_record *write) {
     batch->count++;
 }
 
-/* Adds a write to its two batches of this kind.  One in which it follows a gap in time is emitted
- * first.  Returns how many events that has made. */
+/* Adds a write to its node's and its client's batch of this kind.  If there is a gap before the
+ * write, emits the batch first.  Returns the number of events emitted. */
 static int add_to_batches(struct clients *self, enum system_event_kind kind,
                           const struct write_record *write) {
     struct batch *node_batch =
@@ -127,7 +126,7 @@ size_t clients_next_write(struct clients *self, uint8_t client) {
         self->capacity = capacity;
     }
 
-    /* Asked for now, not yet acknowledged or found, and counted for the client's own node. */
+    /* Invoked now, not yet acknowledged or found, and attributed to the client's own node. */
     self->writes[self->count] = (struct write_record){
         .invoked_us = self->now_us, .acknowledged_us = TIME_NEVER, .client = client, .node = client
     };
@@ -162,7 +161,7 @@ void clients_complete_write(struct clients *self, uint8_t client, bool acknowled
                              follows_gap(&self->served[0][client], write);
     (void)add_to_batches(self, SYSTEM_EVENT_ACKNOWLEDGED, write);
     if (is_recovery)
-        emit_all(self, SYSTEM_EVENT_ACKNOWLEDGED); /* it is reported at once */
+        emit_all(self, SYSTEM_EVENT_ACKNOWLEDGED); /* report recovery immediately */
 }
 
 void clients_forget(struct clients *self, uint8_t client) {
@@ -184,8 +183,9 @@ static size_t recent_number(const struct clients *self, uint8_t client) {
 }
 
 size_t clients_next_lookup(struct clients *self, uint8_t client) {
-    /* A client is asked for the writes of the others in turn.  Its own would hide that it is served
-     * by a deposed leader, and so would those of any single one, which may be on the same side. */
+    /* A client looks up the other clients' writes in rotation.  Its own writes would hide that it
+     * is served by a deposed leader, as would those of any single client that may be on the same
+     * side. */
     uint8_t *writer = &self->lookups.reader[client].writer;
     size_t number = 0;
     if (!lookups_is_due(&self->lookups, client, self->now_us) || !set_is_empty(self->separated))
@@ -208,7 +208,7 @@ void clients_complete_lookup(struct clients *self, uint8_t client, enum lookup_r
     self->out_of_memory |= !lookups_end(&self->lookups, client, result, server, self->now_us);
 }
 
-/* Tells what the reading, whose losses have been reported, knows of a number. */
+/* Returns the outcome of a write according to the round whose losses have just been reported. */
 static enum write_outcome outcome_of(const void *context, size_t number) {
     const struct clients *self = context;
     const struct write_record *write = &self->writes[number - 1];
@@ -235,8 +235,8 @@ void clients_request_prompt_read(struct clients *self) {
 }
 
 void clients_read_separately(struct clients *self, struct node_set leaders) {
-    /* The separation may send a client to another leader.  So what is under way no longer
-     * counts. */
+    /* Separating the leaders may redirect a client to another one, so discard the operations in
+     * flight. */
     for (uint8_t client = 0; client < CLIENTS_MAX; client++) {
         self->client[client].pending_number = 0;
         lookups_forget(&self->lookups, client);
@@ -246,15 +246,14 @@ void clients_read_separately(struct clients *self, struct node_set leaders) {
     clients_request_read(self);
 }
 
-/* Has the reading lasted longer than READ_TIMEOUT_US? */
 static bool has_timed_out(const struct clients *self) {
     return self->now_us > self->read_round.begun_us + READ_TIMEOUT_US;
 }
 
 struct node_set clients_next_reads(struct clients *self, struct node_set available,
                                    struct node_set leader) {
-    /* A wanted reading begins, with the clients in `available`, once a write has been acknowledged
-     * that was asked for after read_due_us. */
+    /* A requested round begins, with the available clients, once a write invoked after read_due_us
+     * has been acknowledged. */
     struct read_round *read_round = &self->read_round;
     struct node_set next = SET_EMPTY;
     if (set_is_empty(read_round->readers) && !set_is_empty(self->separated)) {
@@ -306,8 +305,9 @@ void clients_record_found(struct clients *self, uint8_t client, uint64_t number)
     write->found_by = set_with(write->found_by, client);
 }
 
-/* Does the client's read lack all that some node has acknowledged since the time that the reading
- * judges?  Where many lead, a read may be up to date with one of them and lag behind another. */
+/* Returns true if, for some node, the client's read has none of the writes that the node
+ * acknowledged after until_us.  With several leaders, a read may be up to date with one and lag
+ * behind another. */
 static bool lags_behind_some(const struct clients *self, uint8_t client) {
     const struct read_round *read_round = &self->read_round;
     struct node_set writers = SET_EMPTY, seen = SET_EMPTY;
@@ -342,7 +342,7 @@ void clients_complete_read(struct clients *self, uint8_t client, bool complete) 
     if (self->has_many_leaders && lags_behind_some(self, client))
         return;
 
-    /* Numbers are in the order of asking, so those after until_us are at the end. */
+    /* Numbers are in invocation order, so those after until_us are at the end. */
     for (size_t i = self->count; i > 0 && self->writes[i - 1].invoked_us > read_round->until_us;
          i--) {
         if (set_has(self->writes[i - 1].found_by, client))
@@ -350,9 +350,9 @@ void clients_complete_read(struct clients *self, uint8_t client, bool complete) 
     }
 }
 
-/* Returns the clients whose reads count, or none while more reads are expected.  Until the
- * timeout, all must be fresh.  After it, the fresh ones count, and the leader's if it is whole;
- * if none is fresh, all whole ones do. */
+/* Returns the clients whose reads count, or none while more reads are expected.  Before the
+ * timeout, all reads must be fresh.  After it, the fresh reads count, plus the leader's if it is
+ * complete.  If none is fresh, all complete reads count. */
 static struct node_set valid_readers(const struct clients *self) {
     const struct read_round *read_round = &self->read_round;
     if (!has_timed_out(self) || !set_is_empty(self->separated))
@@ -360,16 +360,15 @@ static struct node_set valid_readers(const struct clients *self) {
 
     const struct node_set trusted =
         set_is_empty(read_round->fresh) ? read_round->readers : read_round->leader;
-    /* Wait for a read that would count and is still under way. */
+    /* Wait for a read in flight that would count. */
     if (!set_is_empty(set_intersect(read_round->in_flight, trusted)))
         return SET_EMPTY;
     return set_union(read_round->fresh, set_intersect(read_round->complete, trusted));
 }
 
-/* Goes on through the acknowledged writes, and reports those that any of `readers` has not found
- * as lost.  Returns false if there is more to report than fits into one step; the next call goes
- * on.
- * A "step" is one hold of the cluster's lock, which may emit only so many events. */
+/* Continues through the acknowledged writes and reports as lost those that any of `readers` has not
+ * found.  Returns false if the events do not fit into this step (one hold of the cluster's lock),
+ * in which case the next call continues. */
 static bool report_lost(struct clients *self, struct node_set readers) {
     for (int events = 0; self->read_round.checked_count < self->count;) {
         /* Stop while the two events that the next write can add still fit. */
@@ -377,7 +376,7 @@ static bool report_lost(struct clients *self, struct node_set readers) {
             return false;
 
         struct write_record *write = &self->writes[self->read_round.checked_count++];
-        /* Skip what is too young to judge, and with TIME_NEVER what is unacknowledged. */
+        /* Skip writes that are too recent to check, or unacknowledged (TIME_NEVER). */
         if (write->is_lost || write->acknowledged_us > self->read_round.until_us)
             continue;
         /* A write that all have found ends the run of lost ones before it. */
@@ -394,7 +393,6 @@ static bool report_lost(struct clients *self, struct node_set readers) {
     return true;
 }
 
-/* Returns which acknowledged writes the last read of this client has not found. */
 static struct missing_writes missing_writes(const struct clients *self, uint8_t client) {
     struct missing_writes missing = { 0 };
     for (size_t i = 0; i < self->count; i++) {
@@ -410,7 +408,6 @@ static struct missing_writes missing_writes(const struct clients *self, uint8_t 
     return missing;
 }
 
-/* Returns the one of these leaders that lacks fewest writes. */
 static uint8_t most_complete(const struct clients *self, struct node_set leaders) {
     uint8_t best = set_first(leaders);
     for (uint8_t node = 0; node < NODES_MAX; node++) {
@@ -422,7 +419,6 @@ static uint8_t most_complete(const struct clients *self, struct node_set leaders
     return best;
 }
 
-/* Emits a LACKS event for each leader that has been read on its own. */
 static void report_missing_writes(struct clients *self) {
     for (uint8_t node = 0; node < NODES_MAX && !self->stores_nothing; node++) {
         if (!set_has(set_intersect(self->separated, self->read_round.fresh), node))
@@ -438,7 +434,7 @@ static void report_missing_writes(struct clients *self) {
     }
 }
 
-/* Reports the writes, acknowledged or not, that one of `readers` is the first to find twice. */
+/* Reports the writes, acknowledged or not, that one of `readers` has newly found more than once. */
 static void report_duplicates(struct clients *self, struct node_set readers) {
     struct event event;
     system_event_make(&event, self->now_us, SYSTEM_EVENT_REPEATED, NODE_NONE);
@@ -456,7 +452,7 @@ static void report_duplicates(struct clients *self, struct node_set readers) {
 }
 
 struct node_set clients_report(struct clients *self) {
-    /* Only a reading tells whether a read that has missed a write was stale. */
+    /* Only a read round can determine whether a lookup that missed a write was stale. */
     if (self->read_requested_us == 0 && set_is_empty(self->separated) &&
         lookups_has_pending_miss(&self->lookups))
         clients_request_read(self);
@@ -465,7 +461,7 @@ struct node_set clients_report(struct clients *self) {
     struct read_round *read_round = &self->read_round;
     struct event event;
     struct system_event *fields = system_event(&event);
-    /* Before a reading's result, all writes that it may call lost must have been reported. */
+    /* Report all acknowledged writes before a round may report them as lost. */
     if (!set_is_empty(readers) || self->now_us - self->reported_us >= BATCH_US) {
         emit_all(self, SYSTEM_EVENT_ACKNOWLEDGED);
         self->reported_us = self->now_us;
@@ -478,17 +474,17 @@ struct node_set clients_report(struct clients *self) {
         if (!has_timed_out(self) || !set_is_empty(read_round->in_flight))
             return SET_EMPTY;
 
-        /* Leaders that could be read tell what they lack, but not what is lost. */
+        /* The leaders that could be read show their missing writes, but not which are lost. */
         report_missing_writes(self);
         if (is_separated && !set_is_empty(read_round->readers))
             self->read_requested_us = 0;
         *read_round =
-            (struct read_round){ .checked_count = 0 }; /* all reads have failed: others begin */
+            (struct read_round){ .checked_count = 0 }; /* all reads have failed, so start over */
         return failed;
     }
 
     if (set_is_empty(read_round->fresh)) {
-        /* Reads that stay stale also lack what was acknowledged while they were being repeated. */
+        /* Reads that stay stale also miss the writes acknowledged during their retries. */
         int64_t first_us = TIME_NEVER;
         for (uint8_t i = 0; i < NODES_MAX; i++)
             if (set_has(readers, i))
@@ -509,7 +505,7 @@ struct node_set clients_report(struct clients *self) {
     fields->checked_until_us = read_round->until_us;
     fields->read_count = self->lookups.completed_count;
     self->sink->put(self->sink, &event);
-    /* A fault after until_us still needs a reading of its own. */
+    /* A fault after until_us still needs its own round. */
     if (self->read_requested_us <= read_round->until_us)
         self->read_requested_us = 0;
 

@@ -1,4 +1,5 @@
-/* Members are read independently of each other, so one that hangs delays only its own result. */
+/* Compares replicas.  Members are read independently, so one that hangs delays only its own
+ * result. */
 #include "systems/workload/comparison.h"
 
 #include <stdio.h>
@@ -58,7 +59,7 @@ void comparison_forget(struct comparison *self, uint8_t node) {
 
 /* ---- reads ---- */
 
-/* Did the member's last read begin after the request, and in its present role? */
+/* Returns true if the member's last read began after the request and in its current role. */
 static bool has_current_read(const struct compared_member *member) {
     return member->read.begun_us > member->since_us;
 }
@@ -183,7 +184,7 @@ static void report(struct comparison *self, uint8_t node, struct node_set leader
         event = compare(self, node, leader);
     }
 
-    /* Two empty copies are no evidence.  The next attempt includes newer writes. */
+    /* Two empty replicas prove nothing.  The next attempt includes newer writes. */
     const struct system_event *fields = system_event(&event);
     if (fields->comparison_result == COMPARISON_EQUAL && fields->write_count == 0) {
         event = result_event(self, node, COMPARISON_FAILED, "the leader's copy is empty");

@@ -1,5 +1,5 @@
-/* Reads the lines of a copy of a service, and reports those of work with the time of their writing.
- */
+/* Reads the output of a service instance, and reports work lines with the time they were
+ * written. */
 #include "systems/workload/instance_output.h"
 
 #include <errno.h>
@@ -26,14 +26,12 @@
 #include "systems/subject/trace/work.h"
 #include "systems/workload/patterns.h"
 
-#define MERGE_US                                                                                   \
-    (20 * US_PER_MS) /* a lock's lines of work are reported at most once in this time */
+#define MERGE_US (20 * US_PER_MS) /* a lock's work lines are reported at most once per interval */
 enum { LINE_BATCH_MAX = 256, TERMINAL_COLUMNS = 1000 };
 
 /* ---- opening ---- */
 
-/* Opens a pseudo-terminal that passes all bytes on as they are, and is too wide for a logger to
- * break its lines. */
+/* Opens a raw pseudo-terminal that is wide enough to keep loggers from wrapping lines. */
 static bool open_terminal(int *master_fd, int *slave_fd) {
     struct termios modes;
     *master_fd = posix_openpt(O_RDWR | O_NOCTTY | O_CLOEXEC | O_NONBLOCK);
@@ -62,7 +60,7 @@ enum err instance_output_open(struct instance_output *self,
     return patterns_open(sources, &self->patterns, info);
 }
 
-/* ---- lines of work ---- */
+/* ---- work lines ---- */
 
 static void report(const struct instance_output *self, const char *word, const char *rest) {
     sandbox_io_report(text_temp("%s%s", self->prefix, word), rest);
@@ -91,7 +89,7 @@ void instance_output_flush(struct instance_output *self) {
         flush_pending(self, &self->pending[i]);
 }
 
-/* Returns the place for a lock's lines: its own, or else the one that was unused for longest. */
+/* Returns the slot for a lock's lines, evicting the least recently used one if necessary. */
 static struct pending_line *slot_for(struct instance_output *self, const char *lock) {
     struct pending_line *oldest = self->pending;
     for (struct pending_line *pending = self->pending; pending < self->pending + WORK_LOCKS_MAX;
@@ -107,7 +105,8 @@ static struct pending_line *slot_for(struct instance_output *self, const char *l
     return oldest;
 }
 
-/* Can one event stand for both lines?  Each line of a job counts, since it may be a repetition. */
+/* Returns true if one event can represent both lines.  Lines with a job are never merged, since
+ * each may be a duplicate. */
 static bool can_merge(const struct work_line *one, const struct work_line *other) {
     return one->job[0] == '\0' && other->job[0] == '\0' && text_equal(one->token, other->token);
 }
@@ -136,12 +135,11 @@ static void on_match(struct instance_output *self, const struct pattern_match *m
 
 /* ---- all lines ---- */
 
-/* Adds a line without what only a terminal needs: colours and other control sequences.  A tab
- * becomes a blank. */
+/* Appends `line` without color codes and other control sequences.  A tab becomes a blank. */
 static void add_plain(const char *line, size_t length, struct text *out) {
     for (size_t i = 0; i < length; i++) {
         if (line[i] == '\033' && i + 1 < length && line[i + 1] == '[') {
-            /* The sequence ends with the first letter, or a sign near the letters. */
+            /* The sequence ends with the first byte in the range @ to ~. */
             for (i += 2; i < length && (line[i] < '@' || line[i] > '~'); i++)
                 continue;
         } else if (line[i] == '\t') {
@@ -152,7 +150,7 @@ static void add_plain(const char *line, size_t length, struct text *out) {
     }
 }
 
-/* What a service has said before its last work does not explain its end. */
+/* Output from before the last work line does not explain a later exit. */
 static void reset_stderr_tail(struct instance_output *self) {
     if (self->first_matched_us == 0)
         self->first_matched_us = self->written_us;
@@ -181,7 +179,6 @@ static void on_line(struct instance_output *self, const char *bytes, size_t leng
         report(self, "said ", line.data);
 }
 
-/* Returns true if there may be more. */
 static bool read_stream(struct instance_output *self, struct process *stream) {
     for (int count = 0; count < LINE_BATCH_MAX; count++) {
         const char *line;
@@ -220,7 +217,7 @@ bool instance_output_read(struct instance_output *self, int64_t now_us, bool is_
 
 void instance_output_exit(struct instance_output *self, int status, int64_t now_us,
                           bool is_expected) {
-    enum { ROUNDS_MAX = 64 }; /* a process that has left its group may print for ever */
+    enum { ROUNDS_MAX = 64 }; /* a process that has left its group may print forever */
     struct text tail = text_local(INSTANCE_LINE_BYTES);
     for (int i = 0; i < ROUNDS_MAX && instance_output_read(self, now_us, true); i++)
         continue;
@@ -242,7 +239,7 @@ void instance_output_exit(struct instance_output *self, int status, int64_t now_
         report(self, "exit ", text_temp("%d %" PRId64 " %s", status, now_us, tail.data));
 }
 
-/* ---- for the reader of the reports ---- */
+/* ---- parsing the reports ---- */
 
 int64_t instance_output_parse_number(const char **at) {
     char *end;

@@ -1,4 +1,5 @@
-/* The records form a ring, so a chain ends where its next record has been overwritten. */
+/* A hash table of jobs in a ring buffer.  A chain ends where its next record has been
+ * overwritten. */
 #include "systems/workload/job_history.h"
 
 #include <stdbool.h>
@@ -18,7 +19,7 @@ static bool matches_if_set(const char *filter, const char *name) {
     return filter[0] == '\0' || text_equal(filter, name);
 }
 
-/* Fills in what a line of --ends leaves out, from the oldest job of its copy that fits. */
+/* Fills in the job and lock that an --ends line omits, from the instance's oldest matching job. */
 static void name_ended_job(const struct work *work, struct event *event) {
     char *name = work_line(event)->job;
     for (int i = 0; i < work->open_jobs.count; i++) {
@@ -37,7 +38,6 @@ static bool is_open(const struct job_record *record) {
     return record->begin_number > 0 && record->progress == JOB_BEGUN;
 }
 
-/* Makes the oldest record the newest, with these contents. */
 static struct job_record *append(struct job_history *self, struct job_record contents) {
     uint64_t *newest = &self->newest[contents.hash % JOB_BUCKETS];
     struct job_record *record = &self->record[++self->count % JOBS_REMEMBERED];
@@ -66,7 +66,7 @@ static struct job_record *record_of(struct job_history *self, uint64_t hash) {
     return append(self, (struct job_record){ .hash = hash });
 }
 
-/* Tells the event what had become of its job, and then takes it. */
+/* Copies the job's previous progress into the event, then updates the record. */
 static struct job_record *remember(struct job_history *self, struct event *event) {
     struct system_event *fields = system_event(event);
     struct job_record *record = record_of(

@@ -1,6 +1,6 @@
-/* Keeps the answers to lookups until the fate of their writes is known, and joins the stale ones of
- * each client into stretches.  An answer `found` matters only where it can end a stretch, so a
- * healthy cluster leaves nothing to keep. */
+/* Queues lookup results until the outcome of their writes is known, and merges each client's stale
+ * reads into periods.  A `found` result is queued only if it can end such a period, so the queue of
+ * a healthy cluster stays empty. */
 #include "systems/workload/lookups.h"
 
 #include <stdlib.h>
@@ -15,7 +15,7 @@ void lookups_free(struct lookups *self) {
     free(self->pending);
 }
 
-/* ---- asking ----------------------------------------------------------------------------- */
+/* ---- issuing lookups ---- */
 
 bool lookups_is_due(const struct lookups *self, uint8_t client, int64_t now_us) {
     const struct lookup_reader *reader = &self->reader[client];
@@ -31,7 +31,7 @@ void lookups_forget(struct lookups *self, uint8_t client) {
     self->reader[client].number = 0;
 }
 
-/* Appends an answer to those that wait.  Returns false if there is no memory. */
+/* Returns false if memory runs out. */
 static bool enqueue(struct lookups *self, const struct lookup *lookup) {
     if (self->count == self->capacity) {
         const size_t capacity = 2 * self->capacity + 64;
@@ -78,9 +78,9 @@ bool lookups_has_pending_miss(const struct lookups *self) {
     return false;
 }
 
-/* ---- judging ---------------------------------------------------------------------------- */
+/* ---- checking ---- */
 
-/* Emits the stale reads of a client that have no event yet.  Returns false if there are none. */
+/* Emits a client's unreported stale reads.  Returns false if there are none. */
 static bool emit(struct lookup_reader *reader, struct event_sink *sink, int64_t now_us) {
     struct event event;
     if (reader->unreported == 0)
@@ -97,8 +97,8 @@ static bool emit(struct lookup_reader *reader, struct event_sink *sink, int64_t 
     return true;
 }
 
-/* Takes in the lookup of a write that is kept.  Returns true if that has emitted the end of a
- * stretch. */
+/* Checks the lookup of a write that survived.  Returns true if that ended a stale period and
+ * emitted it. */
 static bool check_lookup(struct lookup_reader *reader, const struct lookup *lookup,
                          struct event_sink *sink, int64_t now_us) {
     const bool continues_period =

@@ -1,9 +1,9 @@
-/* Finds stale reads.
+/* Detects stale reads.
  *
- * A few times a second, each client is asked to look up a number whose write has been acknowledged.
- * If it is missing, either the read is stale or the write is lost.  Which of the two is known only
- * when the clients have read back, so answers wait here until then.  A lookup of a lost write
- * counts for nothing, whatever its answer was.
+ * A few times a second, each client looks up a number whose write was acknowledged.  If it is
+ * missing, either the read is stale or the write is lost.  Only the next read round can decide
+ * that, so results are queued here until then.  A lookup of a lost write is ignored, whatever its
+ * result.
  *
  * A `client` is a node or CLIENT_EXTERNAL.  Times are cluster time.
  */
@@ -19,7 +19,8 @@
 #include "systems/subject/trace/writes.h"
 
 #define LOOKUP_EVERY_US (3 * WRITE_EVERY_US)
-#define STALE_GAP_US (5 * US_PER_S) /* stale reads that are further apart are not one stretch */
+/* Stale reads further apart than this belong to separate periods. */
+#define STALE_GAP_US (5 * US_PER_S)
 
 enum lookup_result { LOOKUP_UNKNOWN, LOOKUP_FOUND, LOOKUP_MISSING };
 
@@ -30,41 +31,43 @@ struct lookup {
     bool is_found;
 };
 
-/* Zero it to begin; call lookups_free() at the end. */
+/* Initialize to zero.  Call lookups_free() at the end. */
 struct lookups {
     struct lookup_reader {
-        size_t number;                      /* that it looks up now; 0: none */
-        int64_t invoked_us, missed_us;      /* its last lookup; its last `missing`, or 0 */
-        uint8_t writer;                     /* for the caller: whose write it was last asked for */
-        bool is_stale;                      /* its last read that has been judged was */
-        struct stale_interval stale_period; /* to which that read belongs */
-        uint32_t unreported;                /* reads of that stretch */
+        size_t number; /* being looked up now; 0: none */
+        /* Time of the last lookup, and of the last `missing` (or 0). */
+        int64_t invoked_us, missed_us;
+        uint8_t writer; /* for the caller: the client whose write was last looked up */
+        bool is_stale;  /* the last checked lookup was stale */
+        struct stale_interval stale_period; /* the period that lookup belongs to */
+        uint32_t unreported;                /* stale reads of that period not yet emitted */
     } reader[CLIENTS_MAX];
-    uint32_t completed_count; /* with `found` or `missing` */
-    struct lookup *pending;   /* owned; in the order of their answers */
+    uint32_t completed_count; /* lookups with the result `found` or `missing` */
+    struct lookup *pending;   /* owned; in order of completion */
     size_t count, capacity;
 };
 
 void lookups_free(struct lookups *self);
 
-/* Has this client answered its last lookup, and is it time for the next? */
+/* Returns true if the client's last lookup has completed and the next is due. */
 bool lookups_is_due(const struct lookups *self, uint8_t client, int64_t now_us);
-/* Notes that the client is asked for a number, whose write has been acknowledged. */
+/* Records that `client` starts looking up `number`, whose write was acknowledged. */
 void lookups_begin(struct lookups *self, uint8_t client, size_t number, int64_t now_us);
-/* Takes its answer.  Returns false if there is no memory. */
+/* Records the result of the client's lookup.  Returns false if memory runs out. */
 bool lookups_end(struct lookups *self, uint8_t client, enum lookup_result result, uint8_t server,
                  int64_t now_us);
-/* Is called when the client has died, so that its answer will not come. */
+/* Drops the pending lookup of a client that has gone down. */
 void lookups_forget(struct lookups *self, uint8_t client);
 
-/* Does an answer `missing` wait to be judged? */
+/* Returns true if a `missing` result is waiting to be checked. */
 bool lookups_has_pending_miss(const struct lookups *self);
 
-/* Tells whether the write of a number is kept or lost; WRITES_NONE: that is not known yet. */
+/* Returns whether the write of `number` survived or was lost, or WRITES_NONE if that is not known
+ * yet. */
 typedef enum write_outcome lookups_outcome_fn(const void *context, size_t number);
 
 enum { LOOKUPS_EVENTS_MAX = 2 * CLIENTS_MAX };
-/* Judges the answers up to the first whose write has no known fate, and emits at most
- * LOOKUPS_EVENTS_MAX events STALE.  Returns false if there are more; the next call goes on. */
+/* Checks the queued results up to the first whose write has an unknown outcome, and emits at most
+ * LOOKUPS_EVENTS_MAX STALE events.  Returns false if more remain for the next call. */
 bool lookups_report(struct lookups *self, lookups_outcome_fn *get_outcome, const void *context,
                     struct event_sink *sink, int64_t now_us);

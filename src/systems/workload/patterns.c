@@ -132,7 +132,6 @@ bool patterns_match(struct patterns *self, const char *line, struct pattern_matc
 
 /* ---- checking ---- */
 
-/* Returns the member for the group of this name, or NULL if the name means nothing. */
 static bool *find_group(struct pattern_groups *groups, const char *name) {
     if (text_equal(name, "lock"))
         return &groups->has_lock;

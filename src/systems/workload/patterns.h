@@ -1,7 +1,8 @@
-/* The patterns that find a service's lines of work: --works, --begins and --ends.
+/* The patterns that recognize a service's work lines: --works, --begins and --ends.
  *
- * They are regular expressions of PCRE2, and match anywhere in a line.  The name of a group says
- * what it matches: a `lock`, a `job` or a `token`. */
+ * They are PCRE2 regular expressions, and match anywhere in a line.  The named groups `lock`, `job`
+ * and `token` capture those values.
+ */
 #pragma once
 
 #include <stdbool.h>
@@ -16,26 +17,27 @@ enum { PATTERN_KINDS = WORK_ENDS + 1, PATTERN_LINE_BYTES = 8192 };
 
 struct patterns;
 
-/* A line that matches, as its event will have it.  Secrets are left out. */
+/* A matched line in the form used by its event, with secrets redacted. */
 struct pattern_match {
     enum work_kind kind;
     char lock[EVENT_WORD_BYTES];
     struct work_line line;
 };
 
-/* Compiles a pattern for each enum work_kind; NULL or "" is none.  The caller closes *out, which is
- * NULL after an error: ERR_USAGE with the option and the place of the mistake, or ERR_NO_MEMORY. */
+/* Compiles a pattern for each enum work_kind.  NULL or "" means none.  The caller closes *out,
+ * which is NULL on failure.  ERR_USAGE: a syntax error, described with its option and position.
+ * ERR_NO_MEMORY. */
 enum err patterns_open(const char *const sources[PATTERN_KINDS], struct patterns **out,
                        struct err_info *info);
-/* Checks the patterns of a setup, and sets its `groups`.  Returns the errors above, and ERR_USAGE
- * for a pattern that matches even an empty line, or has a named group that means nothing there. */
+/* Validates the patterns of `setup` and sets its `groups`.  Returns the errors of patterns_open(),
+ * and ERR_USAGE for a pattern that matches an empty line or has an unsupported named group. */
 enum err patterns_check(struct system_setup *setup, struct err_info *info);
 /* NULL is allowed. */
 void patterns_close(struct patterns *self);
 
-/* Does a pattern match the line, which fits into PATTERN_LINE_BYTES?  If so, this sets all of *out
- * but the line's text.  A line that ends work is never taken for more work. */
+/* Returns true if a pattern matches `line`, which must fit into PATTERN_LINE_BYTES, and sets all of
+ * *out except the line's text.  --ends takes precedence over the other patterns. */
 bool patterns_match(struct patterns *self, const char *line, struct pattern_match *out);
 
-/* The option that gives a kind of pattern, such as "--works"; static storage. */
+/* Returns the option for a kind of pattern, such as "--works", as a static string. */
 const char *patterns_option(enum work_kind kind);

@@ -1,4 +1,4 @@
-/* When the table is full, a new kind of line replaces the one that has not come for longest. */
+/* Counts recurring lines in a small LRU table. */
 #include "systems/workload/repeats.h"
 
 #include <ctype.h>
@@ -8,8 +8,7 @@
 #include "core/base/time.h"
 #include "runtime/program/stderr_tail.h"
 
-#define EXPIRY_US (5 * US_PER_S) /* a line that is so much later than expected has stopped coming  \
-                                  */
+#define EXPIRY_US (5 * US_PER_S) /* a line that is this overdue has stopped recurring */
 enum { COUNT_MIN = 3 };
 
 uint64_t repeats_fingerprint(const char *line) {
@@ -20,7 +19,7 @@ uint64_t repeats_fingerprint(const char *line) {
     return fingerprint;
 }
 
-/* Is it a part of a stack trace, or a closing bracket? */
+/* Returns true for a line of a stack trace or a closing bracket. */
 static bool is_continuation(const char *line) {
     return line[0] == ' ' || line[strspn(line, "}]),;^")] == '\0';
 }

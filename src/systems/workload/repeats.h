@@ -1,5 +1,5 @@
-/* Finds the error that a program keeps printing.  Lines are alike if they differ only in their
- * numbers.  What it prints while all is well is no error. */
+/* Finds the error that a program keeps printing.  Lines count as the same if they differ only in
+ * their numbers.  Lines printed during normal operation are not errors. */
 #pragma once
 
 #include <stdbool.h>
@@ -7,27 +7,26 @@
 
 enum { REPEATS_KINDS_MAX = 32, REPEATS_LINE_BYTES = 160 };
 
-/* It begins all zero. */
+/* Initialize to zero. */
 struct repeats {
     struct repeated_line {
-        uint64_t fingerprint; /* a hash, which is the same for lines that are alike */
+        uint64_t fingerprint; /* see repeats_fingerprint() */
         bool is_normal;
-        uint32_t count;    /* since it last began to come */
-        uint64_t sequence; /* of the last such line among all */
+        uint32_t count;    /* occurrences in the current burst */
+        uint64_t sequence; /* position of the last occurrence among all lines */
         int64_t last_us, longest_gap_us;
         char text[REPEATS_LINE_BYTES];
     } kind[REPEATS_KINDS_MAX];
     uint64_t lines;
 };
 
-/* Returns a hash that is the same for lines that are alike. */
+/* Returns a hash of `line` that ignores numbers. */
 uint64_t repeats_fingerprint(const char *line);
 
-/* Returns whether the line is one that keeps coming. */
+/* Records `line`.  Returns true if it is a recurring error. */
 bool repeats_add(struct repeats *self, const char *line, int64_t now_us);
-/* Begins to count again.  With `mark_as_normal`, lines like those so far are never taken for
- * errors. */
+/* Resets the counts.  With mark_as_normal, the lines seen so far are never treated as errors. */
 void repeats_clear(struct repeats *self, bool mark_as_normal);
-/* Returns the latest line that keeps coming, or "", and prefers one that names an error.  It lies
- * in *self. */
+/* Returns the latest recurring line, preferring one that looks like an error, or "".  The string is
+ * stored in *self. */
 const char *repeats_find(const struct repeats *self, int64_t now_us);

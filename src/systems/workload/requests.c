@@ -1,4 +1,4 @@
-/* What a request prints is kept only until it ends, for the words with which it has failed. */
+/* Runs requests.  A request's output is stored only until it exits, to report why it failed. */
 #include "systems/workload/requests.h"
 
 #ifdef __linux__
@@ -19,7 +19,7 @@
 #include "systems/node/sandbox_io.h"
 
 #define PAUSE_US (100 * US_PER_MS) /* from the end of a request to the next */
-#define HANG_INTERVAL_US US_PER_S  /* from the start of one that has not ended */
+#define HANG_INTERVAL_US US_PER_S  /* from the start of an unfinished request to the next */
 enum { OUTPUT_MAX_BYTES = 64 << 20, TAIL_BYTES = 2048, MESSAGE_BYTES = 160 };
 
 static void start(struct requests *self, struct running_request *request, int64_t now_us) {
@@ -68,7 +68,7 @@ void requests_poll(struct requests *self, int64_t now_us) {
     }
 }
 
-/* Only the request's own words are quoted, which tells them from ours. */
+/* Only the request's own output is put in backquotes, to distinguish it from our messages. */
 static void report_failure(const struct running_request *request, int status) {
     char tail[TAIL_BYTES];
     const off_t bytes = output_bytes(request);

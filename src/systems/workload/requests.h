@@ -1,31 +1,32 @@
-/* Runs the command of --request again and again, in the sandbox of the application.
+/* Runs the --request command repeatedly in the application's sandbox.  Linux only.
  *
- * One runs at a time, but one that hangs holds up the next only for a second.  ringleader gets
- * these lines:
- *   served TIME     it has ended with status 0
- *   refused WORDS   it has failed, and this is how
- * Times are as in instance_output.h.  Only for Linux. */
+ * Requests run one at a time, but a hanging request delays the next by only a second.  ringleader
+ * receives these lines, with times as in instance_output.h:
+ *
+ *     served TIME       the request exited with status 0
+ *     refused REASON    the request failed
+ */
 #pragma once
 
 #include <stdint.h>
 #include <sys/types.h>
 
-enum { REQUEST_TIMEOUT_S = 30 }; /* then a request is killed */
+enum { REQUEST_TIMEOUT_S = 30 };
 
-/* It begins all zero, but for `command`. */
+/* Initialize to zero, then set `command`. */
 struct requests {
-    const char *command; /* for a shell, borrowed; "": none */
-    int64_t next_us;     /* when the next is started */
-    int64_t served_us;   /* when the last has succeeded */
+    const char *command; /* shell command, borrowed; "": none */
+    int64_t next_us;
+    int64_t served_us;
     pid_t newest;
     struct running_request {
-        pid_t pid;  /* and its group; 0: this place is free */
-        int output; /* a file in memory with all that it prints */
+        pid_t pid;  /* also its process group; 0: free slot */
+        int output; /* a memfd with the request's output */
         int64_t started_us;
     } running[REQUEST_TIMEOUT_S + 1];
 };
 
-/* Starts a request if one is due, and kills those that are over the limit. */
+/* Starts a request if one is due, and kills those that exceed the time or output limit. */
 void requests_poll(struct requests *self, int64_t now_us);
-/* Takes the end of any child, with the status that a shell would report. */
+/* Handles the exit of any child.  `status` is as a shell reports it. */
 void requests_handle_exit(struct requests *self, pid_t pid, int status, int64_t now_us);

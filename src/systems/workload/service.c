@@ -1,12 +1,13 @@
-/* Runs the copies of a service, from the start of their store to the events of their work.
+/* Runs the instances of a service, from the start of their store to their work events.
  *
- * The first copy starts alone, so that it is the one that takes the lock, and shows how long a
- * start takes.  A copy that waits for the lock prints nothing, so that time is all that tells when
- * the others compete.
+ * The first instance starts alone, so that it acquires the lock and shows how long a start takes.
+ * An instance that waits for the lock prints nothing, so that duration is the only way to know when
+ * the others are competing.
  *
- * Each copy's lines come through a pipe of their own (systems/workload/instance_output.h), so one
- * may overtake another's.  A handover would then look like an overlap.  So a line waits in a queue
- * until every running copy has reported all that it printed before. */
+ * Each instance's lines arrive through a separate pipe (systems/workload/instance_output.h), so
+ * they may be reordered, which would make a handover look like an overlap.  A line therefore waits
+ * in a queue until every running instance has reported everything it printed earlier.
+ */
 #include "systems/workload/service.h"
 
 #include <string.h>
@@ -36,11 +37,12 @@
 #include "systems/workload/patterns.h"
 #include "systems/workload/repeats.h"
 
-#define HEAD_START_US (8 * US_PER_S) /* the first copy may need the others, or be slow to start */
-#define NO_MATCH_TIMEOUT_US                                                                        \
-    (30 * US_PER_S)                 /* without --set patience, no line is waited for any longer */
-#define REPEATS_US (3 * US_PER_S)   /* so long a service prints the same, and is surely at work */
-#define ELECTION_US (15 * US_PER_S) /* from the first work on, several nodes may lead so long */
+/* Limited, since the first instance may need the others or start slowly. */
+#define HEAD_START_US (8 * US_PER_S)
+#define NO_MATCH_TIMEOUT_US (30 * US_PER_S) /* default if --set wait-timeout is not specified */
+#define REPEATS_US (3 * US_PER_S)   /* a service that repeats one line this long must be working */
+#define ELECTION_US (15 * US_PER_S) /* several nodes may lead for this long after the first work   \
+                                     */
 enum { REPEATS_MIN = 8, EXITS_MAX = 3 };
 
 static struct network *network_of(const struct service *self) {
@@ -76,7 +78,7 @@ void service_init(struct service *self, struct host *host) {
     }
 }
 
-/* ---- lives ---- */
+/* ---- lifecycle ---- */
 
 static void begin_instance(struct service *self, uint8_t node) {
     struct service_instance *instance = &self->instance[node];
@@ -134,8 +136,8 @@ bool service_handle_store_state(struct service *self, uint8_t node, const struct
     return has_changed;
 }
 
-/* Returns when a copy that was started at begun_us is taken to compete for the lock.  Several start
- * at once, which takes longer than it took the first. */
+/* Returns when an instance started at begun_us is assumed to compete for the lock.  Several start
+ * concurrently, which takes longer than the first one did alone. */
 static int64_t competes_from_us(const struct service *self, int64_t begun_us) {
     if (self->startup_duration_us == 0)
         return TIME_NEVER;
@@ -158,7 +160,7 @@ static const char *role_by_work(const struct service *self, uint8_t node) {
     return instance->exited_us != TIME_PAST ? ROLE_NAME_RESTARTING : ROLE_NAME_STARTING;
 }
 
-/* Those that stop leading come first, or a handover would show two leaders for an instant. */
+/* Reports nodes that stop leading first, so that a handover never shows two leaders. */
 static void update_roles(struct service *self) {
     if (self->work.is_election && !system_setup(&self->host->header)->has_roles_by_work)
         return;
@@ -168,7 +170,7 @@ static void update_roles(struct service *self) {
         set_union(work_all_workers(&self->work, now_us), work_leaders(&self->work, now_us)));
     for (int leaders = 0; leaders < 2; leaders++) {
         for (uint8_t i = 0; i < NODES_MAX; i++) {
-            /* One that is paused keeps its role until another works. */
+            /* A paused instance keeps its role until another one works. */
             const struct network_node *node = &network_of(self)->node[i];
             if (!set_has(self->instances, i) || !node->alive || (node->paused && !is_any_working))
                 continue;
@@ -195,7 +197,6 @@ static void enqueue(struct service *self, const struct event *event) {
     self->queue[at] = *event;
 }
 
-/* Takes a text and the tab after it. */
 static void parse_field(const char **at, char *out, size_t bytes) {
     const size_t length = strcspn(*at, "\t");
     struct text text = text_init(out, bytes);
@@ -228,7 +229,7 @@ static void on_ended(struct service *self, uint8_t node, const char *at) {
     enqueue(self, &event);
 }
 
-/* Keeps the last lines for a message, and counts how often the same one comes. */
+/* Saves the last lines for an error message, and counts repetitions. */
 static void on_unmatched_line(struct service *self, const char *line) {
     const uint64_t fingerprint = repeats_fingerprint(line);
     if (fingerprint != self->fingerprint) {
@@ -244,7 +245,7 @@ static void on_unmatched_line(struct service *self, const char *line) {
               line);
 }
 
-/* `since` is the real time from which the copy waits, or NULL if it no longer does. */
+/* `since` is the real time since which the instance is blocked, or NULL if it no longer is. */
 static void on_blocked(struct service *self, uint8_t node, const char *since) {
     struct event event;
     system_event_make(&event, network_of(self)->now_us, SYSTEM_EVENT_STORE_WAIT, node);
@@ -281,7 +282,7 @@ bool service_handle_line(struct service *self, uint8_t node, const char *line) {
     return true;
 }
 
-/* Has every running copy reported all that it has printed up to this real time? */
+/* Returns true if every running instance has reported all its output up to real_us. */
 static bool is_complete(const struct service *self, int64_t real_us) {
     for (uint8_t i = 0; i < NODES_MAX; i++) {
         if (set_has(self->instances, i) && network_is_running(network_of(self), i) &&
@@ -310,7 +311,6 @@ static void count_false_starts(struct service_instance *instance, const struct e
     instance->first_matched_us = 0;
 }
 
-/* Notes what a line tells about the start of its copy. */
 static void update_startup(struct service *self, const struct event *event) {
     const struct system_event *fields = system_event(event);
     struct service_instance *instance = &self->instance[event->node];
@@ -320,7 +320,7 @@ static void update_startup(struct service *self, const struct event *event) {
         instance->begun_us = fields->printed_us + MEMBER_RESTART_US;
         text_copy(instance->stderr_tail, sizeof instance->stderr_tail, event->custom_text);
     } else if (self->startup_duration_us == 0 && fields->work_kind != WORK_ENDS) {
-        /* Up to a period of that time may have been the wait for the first job. */
+        /* Up to one work period of that time may have been spent waiting for the first job. */
         const int64_t took_us = time_max(time_minus(fields->printed_us, instance->begun_us), 1);
         self->startup_duration_us =
             time_max(took_us - self->work.every_us, time_min(took_us, HEAD_START_US));
@@ -331,7 +331,6 @@ static void update_startup(struct service *self, const struct event *event) {
     }
 }
 
-/* Notes if a group has matched what its name cannot mean. */
 static void check_groups(struct service *self, const struct event *event) {
     const char *token = work_line(event)->token;
     uint64_t number;
@@ -357,7 +356,7 @@ bool service_emit_line(struct service *self) {
     struct event event = self->queue[0];
     struct system_event *fields = system_event(&event);
     memmove(self->queue, self->queue + 1, (size_t)--self->queued * sizeof *self->queue);
-    /* Their order is kept even where cluster time has stood still. */
+    /* Preserve the order even if cluster time has not advanced. */
     self->printed_us =
         time_min(time_max(instance_output_cluster_us(fields->printed_us, ring->now_us),
                           self->printed_us + 1),
@@ -378,7 +377,7 @@ bool service_emit_line(struct service *self) {
     return true;
 }
 
-/* ---- the start ---- */
+/* ---- startup ---- */
 
 static void start_instances(struct service *self) {
     const bool is_all =
@@ -396,7 +395,7 @@ static void start_instances(struct service *self) {
     }
 }
 
-/* Returns the running copies that may not compete for the lock yet. */
+/* Returns the running instances that may not be competing for the lock yet. */
 static struct node_set starting_instances(const struct service *self) {
     struct node_set starting = SET_EMPTY;
     for (uint8_t i = 0; i < NODES_MAX; i++) {
@@ -435,7 +434,6 @@ void service_describe_start(const struct service *self, struct text *out) {
                         "work, needs --begins and --ends in place of --works");
 }
 
-/* Is it pointless to wait for the first line of work any longer? */
 static bool will_not_match(const struct service *self) {
     const int64_t now_us = network_of(self)->now_us,
                   timeout_us = self->host->header.programs.wait_timeout_us;
@@ -453,7 +451,8 @@ static bool will_not_match(const struct service *self) {
 
 #define PORT_HINT "\nDoes it look for this --store, at the usual port?"
 
-/* Has the first copy failed right after its first match, and no copy done better? */
+/* Returns true if the first instance failed right after its first match, and no instance has lasted
+ * longer. */
 static bool has_false_start(const struct service *self) {
     for (uint8_t i = 0; i < NODES_MAX; i++) {
         if (has_lasted(&self->instance[i], network_of(self)->now_us))
@@ -510,7 +509,7 @@ static enum err describe_no_match(const struct service *self, struct err_info *i
     return ERR_USAGE;
 }
 
-/* Returns ERR_USAGE if the service will never start in a way that can be judged. */
+/* Returns ERR_USAGE if the service will never start in a way that can be checked. */
 static enum err check_start(const struct service *self, struct err_info *info) {
     const int64_t now_us = network_of(self)->now_us;
     const int64_t limit_us = header_startup_timeout_us(&self->host->header);
@@ -532,7 +531,7 @@ static enum err check_start(const struct service *self, struct err_info *info) {
     return ERR_USAGE;
 }
 
-/* Warns of a waiting copy that keeps ending, since it may be unable to take over. */
+/* Warns about a standby instance that has exited, since it may be unable to take over. */
 static void warn_of_exits(struct service *self) {
     for (uint8_t i = 1; i < NODES_MAX; i++) {
         if (self->work.instance[i].exits == 0 || self->work.instance[i].worked_us != TIME_PAST)

@@ -1,4 +1,4 @@
-/* Chooses the clients that write and read, and tells why they do not. */
+/* Selects the clients that write and read, and describes what they are waiting for. */
 #include "systems/workload/workload.h"
 
 #include <stdio.h>
@@ -28,7 +28,8 @@
 #include "systems/workload/comparison.h"
 #include "systems/workload/lookups.h"
 
-enum { RETURN_FAILOVERS = 4 }; /* reading waits so many failovers for a member that was revived */
+/* A read round waits this many failover times for a revived member. */
+enum { RETURN_FAILOVERS = 4 };
 
 void workload_init(struct workload *self, struct members *members,
                    const struct virtual_network *network, struct event_sink *sink) {
@@ -58,10 +59,10 @@ void workload_forget(struct workload *self, uint8_t id) {
     self->client_error[id][0] = '\0';
 }
 
-/* ---- answers ---- */
+/* ---- results ---- */
 
-/* `details` are the status and the last line of a client that has exited, or "".  While the cluster
- * starts, its complaint tells of that instead. */
+/* `details` holds the status and last line of a client that has exited, or "".  During startup,
+ * client_error reports this instead. */
 static void emit_client_failure(struct workload *self, enum system_event_kind kind, uint8_t client,
                                 const char *details) {
     if (!self->is_measuring)
@@ -106,7 +107,6 @@ bool workload_handle_client_line(struct workload *self, uint8_t client, const ch
     return true;
 }
 
-/* Takes a line that a client's read has printed.  A blank one is ignored. */
 static void handle_found(struct workload *self, uint8_t id, const char *printed) {
     char first[24] = "", second[24] = "";
     uint64_t number;
@@ -124,8 +124,8 @@ static void handle_found(struct workload *self, uint8_t id, const char *printed)
 
 bool workload_handle_member_line(struct workload *self, uint8_t id, const char *line) {
     if (text_starts_with(line, "read ")) {
-        /* "read whole" ends a read that had no error.  Once a client has printed something that
-         * is not a number (a mistake), its reads do not count. */
+        /* "read whole" ends a read without error.  Once a client has printed something other than a
+         * number, its reads no longer count. */
         clients_complete_read(clients_of(self), id,
                               text_equal(line, "read whole") &&
                                   self->host->node[id].protocol_errors == 0);
@@ -156,7 +156,7 @@ void workload_report(struct workload *self) {
                                short_set(failed).data, log.data));
     }
 
-    /* The user's request lapses once no reading is wanted any more. */
+    /* The user's request expires once no read round is pending. */
     self->is_read_forced &= clients->read_requested_us != 0;
 }
 
@@ -178,8 +178,8 @@ void workload_drive_client(struct workload *self, uint8_t client, bool is_ready)
         members_send(self->members, client, text_temp("lookup %zu", to_look_up));
 }
 
-/* Returns when the newest acknowledged write that counts for the start was asked for, or 0.  If
- * there is an outside client, only its writes count. */
+/* Returns the invocation time of the newest acknowledged write that counts for the start, or 0.  If
+ * there is an external client, only its writes count. */
 static int64_t newest_at_start_us(const struct workload *self) {
     const size_t number = self->clients.client[CLIENT_EXTERNAL].last_acknowledged;
     if (!self->setup->has_external_client)
@@ -187,14 +187,14 @@ static int64_t newest_at_start_us(const struct workload *self) {
     return number != 0 ? self->clients.writes[number - 1].invoked_us : 0;
 }
 
-/* Do writes succeed, if there are clients?  One that was asked for in the last 3 s shows it. */
+/* Returns true if there are no clients, or a write invoked in the last 3 s has succeeded. */
 static bool writes_succeed(const struct workload *self, int64_t newest_us) {
     return !self->setup->has_clients ||
            (newest_us > 0 && self->host->sim.network.now_us - newest_us < 3 * US_PER_S);
 }
 
-/* Returns the first client that has failed in a way that it can name, or NODE_NONE.  Once a
- * member's client has been served, only the outside one can hold up the start. */
+/* Returns the first client that has reported an error, or NODE_NONE.  Once a member's client has
+ * succeeded, only the external client can delay the start. */
 static uint8_t failing_client(const struct workload *self) {
     const bool only_external = self->setup->has_external_client && self->clients.newest_us != 0;
     for (uint8_t id = only_external ? CLIENT_EXTERNAL : 0; id < CLIENTS_MAX; id++) {
@@ -234,7 +234,6 @@ uint8_t workload_describe_start(const struct workload *self, struct text *out) {
 
 /* ---- comparing members ---- */
 
-/* Returns the comparison, with its clock set to the present. */
 static struct comparison *comparison_of(struct workload *self) {
     (void)clients_of(self);
     return &self->comparison;
@@ -250,8 +249,8 @@ static struct node_set data_members(const struct host *host) {
     return set_minus(found, kinds_non_members(&host->header.programs.kinds));
 }
 
-/* Returns the leader and the running nodes whose links with it work both ways, or none if they are
- * no majority of the running voters. */
+/* Returns the leader and the running nodes with working links to it in both directions, or the
+ * empty set if they are not a majority of the running voters. */
 static struct node_set majority_side_of(const struct host *host, uint8_t leader) {
     const struct node_set reachable =
         set_intersect(query_running(host), cuts_mutual(&host->sim.network.cuts, leader));
@@ -262,7 +261,7 @@ static struct node_set majority_side_of(const struct host *host, uint8_t leader)
                : SET_EMPTY;
 }
 
-/* Returns the leaders whose data counts.  Of rivals, that is the one with a majority. */
+/* Returns the leaders whose data counts.  Of competing leaders, that is the one with a majority. */
 static struct node_set reference_leaders(const struct host *host) {
     struct node_set leaders = query_leaders(host);
     if (set_count(query_distinct_leaders(host)) == 1)
@@ -356,7 +355,7 @@ static struct node_set readers(const struct workload *self) {
     if (header_has_many_primaries(&self->host->header))
         return set_intersect(available, query_leaders(self->host));
 
-    /* With these roles, the server beside a client may have nothing to read from. */
+    /* In these roles, a client's local server may have no data to read. */
     static const char *const idle_roles[] = { ROLE_NAME_EXITED, "stopped", "spare",
                                               "removed",        "learner", "observer" };
     struct node_set idle = query_without_role(self->host);

@@ -1,5 +1,5 @@
-/* Drives the clients of a running cluster: asks them to write, look up and read back, and takes
- * their answers.  What these mean is decided in clients.h.  All calls need the cluster's lock. */
+/* Drives the clients of a running cluster: requests writes, lookups and reads, and collects the
+ * results, which clients.h interprets.  All calls need the cluster's lock. */
 #pragma once
 
 #include <stdbool.h>
@@ -24,68 +24,67 @@ struct workload {
     const struct virtual_network *network;
     struct clients clients;
     struct comparison comparison;
-    char client_error[CLIENTS_MAX][EVENT_TEXT_BYTES / 2]; /* how each has last failed, or "" */
+    char client_error[CLIENTS_MAX][EVENT_TEXT_BYTES / 2]; /* each client's last failure, or "" */
     bool is_measuring;                                    /* the cluster has started */
-    bool is_read_forced; /* by a command: it does not wait for links to heal */
+    bool is_read_forced; /* a `read` command is pending, which does not wait for links to heal */
 };
 
-/* Sets up a zeroed workload.  `sink` gets the clients' events. */
+/* Initializes a zeroed workload.  `sink` receives the clients' events. */
 void workload_init(struct workload *self, struct members *members,
                    const struct virtual_network *network, struct event_sink *sink);
 
 void workload_close(struct workload *self);
 
-/* Call it when a member's life ends. */
+/* Call when a member goes down. */
 void workload_forget(struct workload *self, uint8_t id);
 
-/* Handles a line that the outside client can send, too: the answer to a write or a lookup, or a
- * complaint.  Returns false for any other. */
+/* Handles a line that any client can send, including the external one: a write or lookup result, or
+ * an error.  Returns false for other lines. */
 bool workload_handle_client_line(struct workload *self, uint8_t client, const char *line);
 
-/* Likewise for a line of a member, whose client also reads back. */
+/* Like workload_handle_client_line(), but also handles a member's read results. */
 bool workload_handle_member_line(struct workload *self, uint8_t id, const char *line);
 
-/* Emits the clients' events that are due, at most CLIENTS_EVENTS_MAX and a note.  Call it ten times
- * a second. */
+/* Emits the due client events, at most CLIENTS_EVENTS_MAX and a note.  Call ten times a second. */
 void workload_report(struct workload *self);
 
-/* Asks the client of a node, if it has one, or CLIENT_EXTERNAL for the write and the lookup that
- * are due.  Reads promise nothing before the cluster has started, so lookups wait for `is_ready`.
- */
+/* Sends the due write and lookup to a node's client (if it has one) or to CLIENT_EXTERNAL.  Lookups
+ * wait for `is_ready`, because reads have no guarantees before the cluster has started. */
 void workload_drive_client(struct workload *self, uint8_t client, bool is_ready);
 
-/* Do writes succeed, as far as the start of the cluster needs that? */
+/* Returns true if writes succeed well enough for the cluster to count as started. */
 bool workload_has_started(const struct workload *self);
 
-/* Has no such write succeeded yet, while a client fails in a way that it can name? */
+/* Returns true if no such write has succeeded yet and a client has reported an error. */
 bool workload_fails_to_start(const struct workload *self);
 
-/* Adds why writes do not succeed yet.  Returns the member whose log may say more, or NODE_NONE. */
+/* Appends why writes do not succeed yet.  Returns the member whose log may explain it, or
+ * NODE_NONE. */
 uint8_t workload_describe_start(const struct workload *self, struct text *out);
 
-/* Has the clients read their numbers back, since something may have lost writes. */
+/* Requests a read round, after anything that may have lost writes. */
 void workload_request_read(struct workload *self);
 
-/* Likewise after a command.  After `read` they do not wait for links to heal. */
+/* Requests a read round after `command`.  For `read`, the round does not wait for links to heal. */
 void workload_handle_command(struct workload *self, const struct command *command);
 
-/* The run has given up.  If several nodes lead, has each of them read back on its own. */
+/* Call when the run gives up.  If there are several leaders, reads each of them separately. */
 void workload_read_leaders_separately(struct workload *self);
 
-/* Returns the leaders that are read each on its own.  No packet may pass between them, or a client
- * that looks for the best leader would read the same one from both. */
+/* Returns the leaders that are read separately.  No packet may pass between them, or a client that
+ * picks the best leader would read the same one from both. */
 struct node_set workload_separated_leaders(const struct workload *self);
 
-/* Returns the members that are to get the request `read` now. */
+/* Returns the members that must be sent the request `read` now. */
 struct node_set workload_next_reads(struct workload *self);
 
-/* Adds why the clients have not read back yet. */
+/* Appends why the clients have not read back yet. */
 void workload_describe_read_delay(const struct workload *self, struct text *out);
 
-/* Starts comparing the members with the leader, if the system can do that. */
+/* Starts comparing the members with the leader, if the system supports that. */
 void workload_request_comparison(struct workload *self);
 
-/* Call it before a member's new role is reported. */
+/* Call before a member's new role is reported. */
 void workload_on_role_change(struct workload *self, uint8_t id);
 
 /* Advances the comparison, with at most NODES_MAX events.  Call it ten times a second. */

@@ -1,5 +1,5 @@
-/* Cells as ECMA-48 escape sequences in files: screens saved as .ans, and recordings.  Both are for
- * an xterm with 256 colours, whatever terminal the dashboard runs on; there curses draws. */
+/* ECMA-48 escape sequences for .ans screenshots and recordings.  The output always targets a
+ * 256-colour xterm; the live terminal is drawn by curses instead. */
 #include "tui/draw/ansi.h"
 
 #include <stdio.h>
@@ -14,7 +14,7 @@
 #include "tui/draw/theme.h"
 #include "tui/themes.h"
 
-enum { GAP_MAX = 4 }; /* rewriting so few unchanged cells is shorter than skipping them */
+enum { GAP_MAX = 4 }; /* up to this many unchanged cells are cheaper to rewrite than to skip */
 _Static_assert(sizeof(struct cell) == 12, "cells have no padding, so memcmp() compares them");
 _Static_assert(2 * STYLE_COUNT <= 64, "a set of looks fits into 64 bits");
 
@@ -23,7 +23,7 @@ static void add_sgr(struct text *out, const struct cell *cell, enum theme theme)
     const enum depth depth = theme_may_use_colours() ? DEPTH_256 : DEPTH_MONO;
     const struct theme_attrs attrs = theme_attrs(theme, depth, (enum style)cell->style);
 
-    /* SGR 0 resets everything; 38;5 and 48;5 select the text's and the background's colour. */
+    /* SGR 0 resets everything; 38;5 and 48;5 select the foreground and background colour. */
     text_add(out, "\033[0");
     if (attrs.attributes & THEME_BOLD)
         text_add(out, ";1");
@@ -67,12 +67,12 @@ static bool differs(const struct cell *a, const struct cell *b) {
     return memcmp(a, b, sizeof *a) != 0;
 }
 
-/* Appends the changed cells of one row that have this look (style and reverse video).  A short
- * gap between them is rewritten, and a longer one skipped.  The terminal may disagree about the
- * width of foreign text, so what follows that is placed by its absolute position. */
+/* Appends the changed cells of one row that have `style_key`.  Short gaps are rewritten and longer
+ * ones skipped.  Terminals disagree about the width of some characters, so the cursor is positioned
+ * absolutely after those. */
 static void update_row(const struct asciicast *self, const struct cell *line, int row,
                        int style_key, struct text *out) {
-    int cursor = -1; /* its column in this row, if known */
+    int cursor = -1; /* cursor column in this row, or -1 if unknown */
     for (int col = 0; col < self->cols; col++) {
         const struct cell *cell = &line[col];
         if (cell_style_key(cell) != style_key || !differs(cell, &self->cell[row][col]))
@@ -81,12 +81,13 @@ static void update_row(const struct asciicast *self, const struct cell *line, in
         if (cell->rune == RUNE_RIGHT_HALF)
             continue;
 
-        /* After foreign text the cursor is trusted only if more foreign text follows directly. */
+        /* After a character of uncertain width, trust the cursor only if another such character
+         * follows directly. */
         const bool after_uncertain = cursor > 0 && cell_has_uncertain_width(&line[cursor - 1]);
         if (after_uncertain && (cursor < col || !cell_has_uncertain_width(cell)))
             cursor = -1;
-        /* A gap can be rewritten only if all its cells have this look and are not foreign: then
-         * `end` reaches `col`.  H moves the cursor to a position, and C to the right. */
+        /* A gap can be rewritten only if all its cells have this style key and a certain width;
+         * then `end` reaches `col`.  H sets the cursor position, and C moves it right. */
         int end = cursor;
         while (end >= 0 && end < col && cell_style_key(&line[end]) == style_key &&
                !cell_has_uncertain_width(&line[end]))
@@ -108,8 +109,7 @@ static void update_row(const struct asciicast *self, const struct cell *line, in
     }
 }
 
-/* Appends the sequence that clears the screen, and makes the remembered frame a blank one with
- * the size of `cells` and this theme. */
+/* Appends a clear-screen sequence, and resets the last frame to blanks with the size of `cells`. */
 static void clear_screen(struct asciicast *self, const struct cells *cells, enum theme theme,
                          struct text *out) {
     self->rows = cells->rows;
@@ -125,11 +125,11 @@ static void clear_screen(struct asciicast *self, const struct cells *cells, enum
     text_add(out, "\033[0m\033[H\033[J");
 }
 
-/* Appends what turns the last frame into `cells`, which has the same size. */
+/* Appends the sequences that turn the last frame into `cells`, which must have the same size. */
 static void update_screen(struct asciicast *self, const struct cells *cells, struct text *out) {
     const int rows = self->rows, cols = self->cols;
     const size_t row_bytes = (size_t)cols * sizeof(struct cell);
-    uint64_t changed[CELLS_ROWS_MAX] = { 0 }; /* the looks that have changes, by row */
+    uint64_t changed[CELLS_ROWS_MAX] = { 0 }; /* per row, a bit for each style key with changes */
     for (int row = 0; row < rows; row++) {
         if (memcmp(cells->cell[row], self->cell[row], row_bytes) == 0)
             continue;
@@ -141,7 +141,7 @@ static void update_screen(struct asciicast *self, const struct cells *cells, str
         }
     }
 
-    /* Look by look, because changing the colours takes more bytes than moving the cursor. */
+    /* Group by style, because changing colours costs more bytes than moving the cursor. */
     for (int style_key = 0; style_key < 2 * STYLE_COUNT; style_key++) {
         const struct cell sample = { .style = (uint8_t)(style_key / 2), .reverse = style_key % 2 };
         const size_t before = out->length;
@@ -149,7 +149,7 @@ static void update_screen(struct asciicast *self, const struct cells *cells, str
         for (int row = 0; row < rows; row++) {
             if ((changed[row] >> style_key & 1) == 0)
                 continue;
-            /* The look is selected once, before its first changed row. */
+            /* Select the style once, before its first changed row. */
             if (out->length == before)
                 add_sgr(out, &sample, self->theme);
             update_row(self, cells->cell[row], row, style_key, out);

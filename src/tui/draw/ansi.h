@@ -1,4 +1,4 @@
-/* The grid of cells as escape sequences, and recordings of them. */
+/* Writes the cell grid as ANSI escape sequences, for screenshots and asciicast recordings. */
 #pragma once
 
 #include <stdint.h>
@@ -7,26 +7,27 @@
 #include "tui/draw/cells.h"
 #include "tui/themes.h"
 
-/* The screen as coloured lines, for `cat`.  Here and in recordings, NO_COLOR (no-color.org) leaves
- * the colours out. */
+/* Writes the screen as coloured lines that `cat` can display.  NO_COLOR (no-color.org) disables
+ * colours, here and in recordings. */
 void ansi_write(const struct cells *cells, enum theme theme, FILE *out);
 
 /* ---- recordings: asciicast version 2, https://docs.asciinema.org/manual/asciicast/v2/ ---- */
 
-/* It is too large for the stack.  To begin, zero it and set `file`, which is borrowed. */
+/* An asciicast recorder.  Too large for the stack.  To start, zero it and set `file`, which is
+ * borrowed. */
 struct asciicast {
     FILE *file;
     int64_t start_us; /* real time of the first frame */
 
-    /* The last frame; it has no rows before the first. */
+    /* The last frame; `rows` is 0 before the first. */
     int rows, cols;
     enum theme theme;
     struct cell cell[CELLS_ROWS_MAX][CELLS_COLS_MAX];
 
-    char output[1 << 20]; /* room for the sequences of any frame */
+    char output[1 << 20]; /* large enough for any frame */
 };
 
-/* Records what has changed.  `now_us` never decreases. */
+/* Records the changes since the last frame.  `now_us` must not decrease. */
 void ansi_cast_frame(struct asciicast *self, const struct cells *cells, enum theme theme,
                      int64_t now_us);
 /* Records a marker with this label.  Does nothing before the first frame. */

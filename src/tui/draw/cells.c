@@ -1,4 +1,4 @@
-/* The screen as a grid of cells, which pages draw into. */
+/* Drawing primitives for the cell grid. */
 #include "tui/draw/cells.h"
 
 #include <string.h>
@@ -10,7 +10,8 @@ bool cell_has_uncertain_width(const struct cell *cell) {
     /* The combining marks begin at U+0300.  U+2000 to U+27FF has punctuation, arrows, box
      * characters and shapes. */
     const bool latin = cell->rune >= ' ' && cell->rune < 0x300;
-    const bool symbol = cell->rune >= 0x2000 && cell->rune < 0x2800; /* all our glyphs */
+    /* Includes all the dashboard's glyphs. */
+    const bool symbol = cell->rune >= 0x2000 && cell->rune < 0x2800;
     return cell->mark[0] != 0 || !(latin || symbol);
 }
 
@@ -40,7 +41,7 @@ void cells_clear(struct cells *self, int rows, int cols) {
     cells_end_clickable(self);
 }
 
-/* Returns whether a position, relative to `clip`, lies both inside that and on the grid. */
+/* Returns true if a position relative to `clip` is inside both `clip` and the grid. */
 static inline bool is_inside(const struct cells *self, struct rect clip, int row, int col) {
     if (row < 0 || col < 0 || row >= clip.rows || col >= clip.cols)
         return false;
@@ -49,8 +50,7 @@ static inline bool is_inside(const struct cells *self, struct rect clip, int row
     return row >= 0 && col >= 0 && row < self->rows && col < self->cols;
 }
 
-/* Stores a character in a cell, with what a click on it refers to.  Returns the cell, or NULL if
- * it is clipped. */
+/* Stores a character and the current click target.  Returns the cell, or NULL if it is clipped. */
 static inline struct cell *put(struct cells *self, struct rect clip, int row, int col,
                                uint32_t rune, enum style style) {
     if (!is_inside(self, clip, row, col))
@@ -73,7 +73,7 @@ static inline struct cell *put(struct cells *self, struct rect clip, int row, in
 
 void cells_put(struct cells *self, struct rect clip, int row, int col, uint32_t rune,
                enum style style) {
-    /* ASCII and the box and symbol characters are known to be visible, which saves the test. */
+    /* Fast path: ASCII, box and symbol characters are always visible. */
     const bool common = (rune >= ' ' && rune <= '~') || (rune >= 0x2500 && rune < 0x2800);
     put(self, clip, row, col, common || !text_is_unprintable(rune) ? rune : '?', style);
 }
@@ -94,7 +94,7 @@ int cells_text(struct cells *self, struct rect clip, int row, int col, enum styl
     const int first = col;
     struct cell *base = NULL;
     while (*text != '\0') {
-        if (*text >= ' ' && *text <= '~') { /* nearly always */
+        if (*text >= ' ' && *text <= '~') { /* common case */
             base = put(self, clip, row, col++, (uint32_t)*text++, style);
             continue;
         }
@@ -102,7 +102,7 @@ int cells_text(struct cells *self, struct rect clip, int row, int col, enum styl
         /* `base` is the cell that a following combining mark (of width 0) belongs to. */
         struct text visible = text_local(ESCAPED_CHAR_BYTES);
         text += text_add_escaped_char(&visible, text);
-        if (visible.data[0] == '\\') { /* an escape stands for it */
+        if (visible.data[0] == '\\') { /* shown as an escape sequence */
             for (const char *at = visible.data; *at != '\0'; at++)
                 base = put(self, clip, row, col++, (uint32_t)*at, style);
             continue;
@@ -115,8 +115,8 @@ int cells_text(struct cells *self, struct rect clip, int row, int col, enum styl
         } else if (width == 1) {
             base = put(self, clip, row, col, rune, style);
         } else {
-            /* The right cell comes first, to learn whether it is clipped.  It is marked as a
-             * half only at the end, or put() would take it for the rest of an older character. */
+            /* Draw the right cell first to see whether it is clipped.  Mark it as a right half
+             * last, or put() would treat it as part of an older character. */
             struct cell *right = put(self, clip, row, col + 1, ' ', style);
             base = put(self, clip, row, col, right != NULL ? rune : ' ', style);
             if (right == NULL)

@@ -1,4 +1,4 @@
-/* Frames, bars and texts that fit. */
+/* Draws frames, bars, and wrapped or truncated text. */
 #include "tui/draw/draw.h"
 
 #include <string.h>
@@ -38,7 +38,7 @@ struct rect draw_frame(struct cells *cells, struct rect rect, enum frame_shape s
 
     const int used = 2 + cells_text(cells, rect, 0, 2, STYLE_TITLE,
                                     *title != '\0' ? text_temp(" %s ", title) : "");
-    /* `right` needs a blank on each side, and two columns of the line behind it. */
+    /* `right` needs a space on each side and two more columns of the line. */
     if (*right != '\0' && used + text_columns(right) + 4 <= rect.cols)
         draw_text_right(cells, rect, 0, last - 1, STYLE_DIM, text_temp(" %s ", right));
     if (!boxed)
@@ -60,7 +60,7 @@ void draw_bar(struct cells *cells, struct rect clip, int row, int col, int cols,
         const int64_t unit = whole / 100000 + 1; /* scale down first, or the product overflows */
         halves = (part > whole ? whole : part) / unit * 2 * cols / (whole / unit);
         if (halves == 0)
-            halves = 1; /* a little must not look like nothing */
+            halves = 1; /* keep a small value visible */
     }
 
     for (int i = 0; i < cols; i++, halves -= 2) {
@@ -88,8 +88,8 @@ void draw_text_truncated(struct cells *cells, struct rect clip, int row, int col
     if (space <= 0)
         return;
     if (text[text_fit(text, space)] != '\0') {
-        /* It is cut after a word, unless that would fill no more than two thirds of the space.
-         * One column is kept for the ellipsis. */
+        /* Truncate at a word boundary, unless that fills two thirds of the space or less.  One
+         * column is reserved for the ellipsis. */
         const char *cut = text + text_fit(text, space - 1), *word = cut;
         while (word > text && word[-1] != ' ')
             word--;
@@ -136,7 +136,7 @@ int draw_lines(struct cells *cells, struct rect rect, int row, enum style style,
         char buffer[CELLS_ROW_BYTES];
         struct text line = text_init(buffer, sizeof buffer);
         text_add_n(&line, text, (size_t)draw_wrap(text, cols, &rest));
-        /* The last row gets all the remaining text, so that it is cut with an ellipsis. */
+        /* Pass all remaining text for the last row, so that it ends with an ellipsis. */
         draw_text_truncated(cells, rect, row, 1, cols, style,
                             row + 1 < rect.rows ? line.data : text);
     }

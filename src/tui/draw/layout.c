@@ -1,4 +1,4 @@
-/* The rows around a page. */
+/* Computes the screen layout. */
 #include "tui/draw/layout.h"
 
 #include "tui/draw/cells.h"
@@ -9,8 +9,8 @@ void layout_compute(int rows, int cols, uint8_t nodes, int lesson_rows, struct l
     if (out->is_too_small)
         return;
 
-    /* The rows from `top` up to `bottom` are still free.  The thresholds are a matter of looks: the
-     * title appears if the body then still has a spare row, and the timeline if it has six. */
+    /* Rows [top, bottom) are still free.  The thresholds are cosmetic: the title appears if the
+     * body keeps one spare row, and the timeline if it keeps six. */
     int top = 0, bottom = rows - 2;
     if (rows >= nodes + 5)
         out->title = (struct rect){ top++, 0, 1, cols };
@@ -24,6 +24,5 @@ void layout_compute(int rows, int cols, uint8_t nodes, int lesson_rows, struct l
     const int lesson = lesson_rows < space ? lesson_rows : space;
     out->lesson = (struct rect){ bottom - lesson, 0, lesson, cols };
     out->body = (struct rect){ top, 0, bottom - lesson - top, cols };
-    /* Pages draw frames round their parts only on a large screen. */
     out->is_boxed = cols >= LAYOUT_BOXED_COLS && rows >= 30;
 }

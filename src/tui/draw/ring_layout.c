@@ -1,6 +1,4 @@
-/* The geometry of the main page, the stage.
- *
- * A tier is a row of panels. */
+/* Computes the geometry of the main page.  A tier is a row of panels. */
 #include "tui/draw/ring_layout.h"
 
 #include <stdlib.h>
@@ -14,26 +12,26 @@ enum {
     PANEL_COLS_MIN = 20,
     PANEL_COLS_MAX = 44,
     PANEL_ROWS_MIN = 3,
-    TALL_PANEL_COLS = 28, /* narrower panels have at most ... */
+    TALL_PANEL_COLS = 28, /* narrower panels are limited to NARROW_PANEL_ROWS_MAX */
     NARROW_PANEL_ROWS_MAX = 4,
-    QUOTE_PANEL_COLS = 25, /* these hold "Node A is the leader." in a third line */
+    QUOTE_PANEL_COLS = 25, /* wide enough for "Node A is the leader." in a third line */
     QUOTE_PANEL_ROWS = 5,
     LINK_COLS_MIN = 8, /* between two panels in one row */
     LINK_ROWS_MIN = 2, /* between two panels in one column */
-    WIDE_NODES = 6,    /* from here on the top row may have three panels */
+    WIDE_NODES = 6,    /* with this many nodes the top row may have three panels */
 
-    /* The slim shape is for phones.  Its ring runs near the edges, to leave space for texts. */
+    /* The slim shape is for phones.  Its ring runs near the edges to leave space for text. */
     SLIM_PANEL_COLS = 18,
     SLIM_INSET = 4,
     SLIM_GAP_MIN = 3,
-    SLIM_TALL_GAP = 6, /* with so much left for the story, its panels get their full height */
+    SLIM_TALL_GAP = 6, /* slim panels get their full height if this gap remains */
 
     SHORT_INCIDENT_COLS = 25,
     INCIDENT_COLS = 42, /* for whole sentences */
     INCIDENT_ROWS_MIN = 3,
     INCIDENT_ROWS = 6, /* for a whole failover */
     INCIDENT_ROWS_MAX = 10,
-    EVENTS_COLS = 60, /* a middle of this size also shows the latest events */
+    EVENTS_COLS = 60, /* a centre of this size also shows the latest events */
     EVENTS_ROWS = 22,
 };
 
@@ -46,12 +44,11 @@ struct ring_layout_shape {
     bool bottom; /* one more in the middle of the last row */
     int tiers;   /* rows of panels */
     int cols, rows, gap;
-    int spare; /* rows that the last gap has in addition */
+    int spare; /* extra rows in the last gap */
 };
 
-/* Widens the panels of a narrow ring of up to five nodes, and gives them a third line if the stage
- * can hold that.  The top and bottom panels stand between the columns of the side panels, so they
- * need no gap.  Returns whether the panels got the line. */
+/* For up to five nodes, widens narrow panels and adds a third line if it fits.  The top and bottom
+ * panels lie between the side columns, so they need no gap.  Returns true if the line was added. */
 static bool make_space_for_quotes(uint8_t nodes, int cols, int rows,
                                   struct ring_layout_shape *shape) {
     const int gaps = rows - shape->tiers * QUOTE_PANEL_ROWS;
@@ -69,9 +66,9 @@ static bool make_space_for_quotes(uint8_t nodes, int cols, int rows,
     return true;
 }
 
-/* Computes the shape of the ring for a stage of cols x rows, with the highest panels that leave
- * enough gap between the tiers.  A panel takes 25 % of the width if the shape is `wide`, and
- * else 31 %, rounded to an even number of columns.  Returns false if the panels do not fit. */
+/* Computes the ring's shape for cols x rows, with the tallest panels that leave enough gap between
+ * tiers.  A panel takes 25% of the width if `wide`, else 31%, rounded to even.  Returns false if
+ * the panels do not fit. */
 static bool shape_fits(uint8_t nodes, int full_rows, int cols, int rows, bool wide,
                        struct ring_layout_shape *out) {
     *out = (struct ring_layout_shape){
@@ -82,7 +79,7 @@ static bool shape_fits(uint8_t nodes, int full_rows, int cols, int rows, bool wi
         .cols = clamp(cols * (wide ? 25 : 31) / 100 / 2 * 2, PANEL_COLS_MIN, PANEL_COLS_MAX),
     };
     /* In a wide shape the top and bottom panels share their tiers with side panels.  There are
-     * always at least two tiers, as a ring has two nodes or more, and a wide one six. */
+     * always at least two tiers: a ring has at least two nodes, and a wide one six. */
     out->tiers = wide ? out->side : 1 + out->side + out->bottom;
     if (out->slim)
         out->cols = SLIM_PANEL_COLS;
@@ -97,8 +94,8 @@ static bool shape_fits(uint8_t nodes, int full_rows, int cols, int rows, bool wi
     if (out->slim && rows >= out->tiers * full_rows + (out->tiers - 1) * SLIM_TALL_GAP)
         out->rows = full_rows;
 
-    /* Lower the panels until the gap is nearly as high as a panel, or SLIM_GAP_MIN if slim.
-     * The second line, with the lease, is worth the shortest links. */
+    /* Shrink the panels until the gap is nearly as tall as a panel, or SLIM_GAP_MIN if slim.
+     * Accept the shortest links to keep the second line, which shows the lease. */
     for (; out->rows >= PANEL_ROWS_MIN; out->rows--) {
         out->gap = (rows - out->tiers * out->rows) / (out->tiers - 1);
         const int gap_min = out->rows > NARROW_PANEL_ROWS_MAX ? out->rows - 1 : LINK_ROWS_MIN;
@@ -148,16 +145,16 @@ static void place_path(struct rect ring, struct ring_layout *out) {
 
 /* ---- between the panels ---- */
 
-/* Rows of `in` from `row` on, narrowed to `cols`. */
+/* Returns `rows` rows of `in`, starting at `row` and narrowed to `cols`. */
 static struct rect centred(struct rect in, int row, int rows, int cols) {
     return draw_narrowed((struct rect){ in.row + row, in.col, rows, in.cols }, cols);
 }
 
-/* Places the headline, an empty row and the story in the middle of the ring, and below them the
- * latest events if there is much space. */
+/* Places the headline and the incident summary in the centre of the ring, and the latest events
+ * below them if there is space. */
 static void place_block(struct rect middle, struct ring_layout *out) {
-    /* `incident` and `headline` are heights in rows, and `block` is both with the empty row.  The
-     * story is left out if it has too few rows, and the headline shrinks to one. */
+    /* `incident` and `headline` are heights; `block` is their sum plus one empty row.  When space
+     * is short, the incident summary is dropped and the headline shrinks to one row. */
     const int space = middle.rows - HEADLINE_LINES - 1;
     const int incident = space < INCIDENT_ROWS_MIN ? 0 : clamp(space, 0, INCIDENT_ROWS_MAX);
     const int cols = middle.cols >= INCIDENT_COLS ? INCIDENT_COLS : SHORT_INCIDENT_COLS;
@@ -172,15 +169,16 @@ static void place_block(struct rect middle, struct ring_layout *out) {
         out->events = centred(middle, block + 1, middle.rows - block - 1, middle.cols);
 }
 
-/* If the middle is too narrow, the texts go into the gaps below the first and the second tier. */
+/* Places the text in the gaps below the first and second tier, for when the centre is too
+ * narrow. */
 static void place_in_gaps(const struct ring_layout_shape *shape, int cols,
                           struct ring_layout *out) {
     /* The texts keep five or six columns away from the ring's sides. */
     struct rect gap = { out->panel[0].row + shape->rows, out->inset + 5, shape->gap,
                         cols - 2 * out->inset - (shape->slim ? 10 : 11) };
-    /* A gap too low for the whole headline and an empty row on each side gets one line of it.  A
-     * slim ring of two tiers has only one gap, for both texts.  Otherwise the story goes into
-     * the second gap, if there is one. */
+    /* A gap too short for the headline and its margins gets one line.  A slim ring with two tiers
+     * has a single gap for both texts.  Otherwise the incident summary goes into the second gap, if
+     * any. */
     if (gap.rows < HEADLINE_LINES + 2) {
         out->headline = centred(gap, (gap.rows - 1) / 2, 1, gap.cols);
     } else if (shape->slim && shape->tiers < 3) {
@@ -239,7 +237,7 @@ void ring_layout_compute(uint8_t nodes, int panel_lines, int cols, int rows,
     const int first = top + shape.rows + 1, end = (shape.bottom ? top : line) + drop - 1;
     struct rect middle = { first, shape.cols + 1, end - first, cols - 2 * shape.cols - 2 };
 
-    /* A story that is short of rows gets the margins above and below. */
+    /* Give up the vertical margins if the incident summary needs the rows. */
     const int missing =
         middle.rows > 0 ? clamp(HEADLINE_LINES + 1 + INCIDENT_ROWS - middle.rows, 0, 2) : 0;
     middle.row -= missing > 0;
@@ -283,7 +281,7 @@ void ring_layout_route_along(const struct ring_layout *self, int from, int to,
 
 enum { ANCHORS = 8 };
 
-/* Where a line may leave a panel: three places above it, three below, then left and right. */
+/* Returns attachment point `i` of a panel: three above, three below, then left and right. */
 static struct ring_layout_cell anchor(struct rect panel, int i) {
     const int fifth = panel.cols / 5, middle = (panel.rows - 1) / 2, below = panel.rows;
     const int left = fifth, centre = panel.cols / 2, right = panel.cols - 1 - fifth;
@@ -292,8 +290,8 @@ static struct ring_layout_cell anchor(struct rect panel, int i) {
     return (struct ring_layout_cell){ .row = panel.row + rows[i], .col = panel.col + cols[i] };
 }
 
-/* Stores the cells of a straight line from a to b, one for each step of a steady motion.  A row
- * is twice as high as a column is wide, so it counts as two steps. */
+/* Stores the cells of a straight line from a to b, one per animation step.  A row counts as two
+ * steps, because cells are twice as tall as wide. */
 static void trace_line(struct ring_layout_cell a, struct ring_layout_cell b,
                        struct ring_layout_route *out) {
     const int rows = b.row - a.row, cols = b.col - a.col;
@@ -310,8 +308,8 @@ static void trace_line(struct ring_layout_cell a, struct ring_layout_cell b,
     }
 }
 
-/* Returns how bad a line between two panels looks: its length, plus a penalty for each cell that
- * is behind a text, on the ring's sides, or hidden by a panel or the stage's edge. */
+/* Returns the cost of a line: its length, plus penalties for cells behind text, on the ring's
+ * sides, or hidden. */
 static int cost_of(const struct ring_layout *self, const struct ring_layout_route *line) {
     enum { BEHIND_TEXT = 4, ON_RING = 20, HIDDEN = 1000 };
     /* `all` encloses the panels: panel 1 touches the right edge, and panel nodes / 2 is in the
@@ -321,8 +319,8 @@ static int cost_of(const struct ring_layout *self, const struct ring_layout_rout
     const struct rect all = { top.row, 0, bottom.row + bottom.rows - top.row,
                               right.col + right.cols };
 
-    /* Where most headlines and the first steps of most stories are.  The sizes are estimates,
-     * and only affect which line looks best. */
+    /* Estimated areas of a typical headline and incident summary.  They only affect which line is
+     * chosen. */
     const struct rect headline = { self->headline.row,
                                    self->headline.col + (self->headline.cols - 22) / 2,
                                    self->headline.rows, 22 };
@@ -360,7 +358,7 @@ void ring_layout_route_direct(const struct ring_layout *self, int from, int to,
             continue;
 
         best_cost = cost;
-        /* best[0] is the anchor at `from`; `a` is that at the lower place. */
+        /* best[0] is the anchor at `from`; `a` is the anchor at the lower place. */
         best[!forward] = a;
         best[forward] = b;
     }

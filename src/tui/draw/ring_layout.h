@@ -1,8 +1,9 @@
-/* The geometry of the main page: where panels, links and texts go.
+/* The geometry of the main page: the positions of panels, links and text.
  *
- * The panels sit on the ring, a rounded rectangle.  A node's place counts clockwise from the panel
- * on top.  Everything depends on the size and the number of nodes only, so nothing ever jumps.
- * Positions are relative to the stage. */
+ * The panels sit on a ring, drawn as a rounded rectangle.  A node's place is its clockwise index
+ * from the top panel.  The layout depends only on the size and the number of nodes, so it is
+ * stable.  Positions are relative to the layout's area.
+ */
 #pragma once
 
 #include <stdbool.h>
@@ -30,36 +31,37 @@ struct ring_layout_cell {
 
 struct ring_layout {
     uint8_t nodes;
-    bool fits;                              /* if not, nothing else is valid: show a list */
-    int inset;                              /* columns left and right of the ring */
-    struct rect panel[NODES_MAX];           /* by place */
-    struct rect headline, incident, events; /* between the panels; no rows without space */
-    /* The visible cells of the ring, clockwise.  The link from place i to the next is
-     * [first[i], first[i + 1]), and if it is cut, the scissors are at cut[i]. */
+    bool fits;                    /* if false, nothing else is valid; show a list instead */
+    int inset;                    /* columns left and right of the ring */
+    struct rect panel[NODES_MAX]; /* by place */
+    struct rect headline, incident, events; /* between the panels; rows == 0 if there is no space */
+    /* The visible cells of the ring, clockwise.  The link from place i to the next is [first[i],
+     * first[i + 1]).  A cut is drawn at cut[i]. */
     struct ring_layout_cell path[RING_LAYOUT_PATH_MAX];
     int first[NODES_MAX + 1], cut[NODES_MAX];
 };
 
-/* Places everything on a stage of cols x rows, with panels of at most so many lines.
+/* Computes the layout for an area of cols x rows, with panels of at most `panel_lines` lines.
  * Requires NODES_MIN <= nodes <= NODES_MAX. */
 void ring_layout_compute(uint8_t nodes, int panel_lines, int cols, int rows,
                          struct ring_layout *out);
 /* Returns whether this cell lies in the panel of any node. */
 bool ring_layout_is_panel(const struct ring_layout *self, int row, int col);
 
-/* The cells that a message passes, at a steady speed. */
+/* The cells that an animated message passes, at constant speed. */
 struct ring_layout_route {
-    int count, links;        /* how many cells and links it passes */
-    int first_cut, last_cut; /* indices of cells with scissors; -1: none */
+    int count, links;        /* number of cells and of links */
+    int first_cut, last_cut; /* indices of cells with a cut symbol, or -1 */
     struct ring_layout_cell cell[RING_LAYOUT_PATH_MAX];
 };
 
 enum ring_layout_direction { RING_LAYOUT_ANTICLOCKWISE, RING_LAYOUT_CLOCKWISE };
 
-/* Along the ring between two different places.  Bit i of `cut_links` says that link i is cut. */
+/* Computes the route along the ring between two different places.  Bit i of `cut_links` is set if
+ * link i is cut. */
 void ring_layout_route_along(const struct ring_layout *self, int from, int to,
                              enum ring_layout_direction direction, unsigned cut_links,
                              struct ring_layout_route *out);
-/* In a straight line that avoids the panels and, where it can, the texts. */
+/* Computes a straight route that avoids the panels and, if possible, the text. */
 void ring_layout_route_direct(const struct ring_layout *self, int from, int to,
                               struct ring_layout_route *out);

@@ -1,4 +1,4 @@
-/* A screen as a file: plain text, coloured text or an SVG picture. */
+/* Writes screenshots as plain text, ANSI text or SVG. */
 #include "tui/draw/screenshot.h"
 
 #include <stdio.h>
@@ -14,7 +14,7 @@
 
 enum { CELL_WIDTH = 9, CELL_HEIGHT = 19, BASELINE = 14, MARGIN = 12 }; /* pixels */
 
-/* Vertical lines reach a little into the next row, or viewers that smooth edges show a seam. */
+/* Vertical lines overlap the next row slightly, or anti-aliasing shows a seam. */
 static const struct screenshot_stroke strokes[] = {
     { U'─', 1, "m0 9.5h9" },
     { U'│', 1, "m4.5-.25v19.5" },
@@ -46,7 +46,7 @@ const struct screenshot_stroke *screenshot_stroke(uint32_t rune) {
     return NULL;
 }
 
-/* Neighbouring cells of one look, and where and how they are drawn. */
+/* A run of adjacent cells with the same style. */
 struct svg_span {
     const struct cell *cell;
     int count, x, y;
@@ -54,8 +54,8 @@ struct svg_span {
     uint8_t attributes;
 };
 
-/* Writes one SVG path for all box characters of the piece whose strokes are `width` pixels wide.
- * Horizontal neighbours become one line. */
+/* Writes one SVG path for all box characters in the span whose strokes are `width` pixels wide.
+ * Adjacent horizontal strokes are merged. */
 static void write_strokes(const struct svg_span *span, int width, FILE *out) {
     bool any = false;
     for (int i = 0; i < span->count; i++) {
@@ -94,9 +94,8 @@ static bool is_text(const struct cell *cell) {
     return cell->rune != ' ' && screenshot_stroke(cell->rune) == NULL;
 }
 
-/* Writes the characters of the piece that are not strokes as one SVG text element.  It is
- * stretched to its cells, so that columns line up in any font.  default_foreground is the picture's
- * text colour. */
+/* Writes the span's other characters as one SVG text element, scaled to its cells so that columns
+ * align in any font. */
 static void write_text(const struct svg_span *span, uint32_t default_foreground, FILE *out) {
     const struct cell *cell = span->cell;
     int from = 0, end = span->count;
@@ -127,7 +126,7 @@ static void write_text(const struct svg_span *span, uint32_t default_foreground,
     if (end - from > 1)
         fprintf(out, " textLength=\"%d\"", (end - from) * CELL_WIDTH);
 
-    /* Spacing alone would tear apart the letters of a joined script. */
+    /* Adjusting only the spacing would break up joined scripts. */
     if (cell_has_uncertain_width(&cell[from]))
         fputs(" lengthAdjust=\"spacingAndGlyphs\"", out);
     if (span->foreground != default_foreground)
@@ -140,8 +139,9 @@ static void write_text(const struct svg_span *span, uint32_t default_foreground,
     fprintf(out, ">%s</text>\n", text.data);
 }
 
-/* How many of `cells_max` cells form a piece.  It ends after two blanks and where foreign text
- * begins or ends.  Invisible cells at its end are left out, so it may be empty. */
+/* Returns the length of the span at `cell`, up to `cells_max`.  A span ends after two blanks, and
+ * where cell_has_uncertain_width() changes.  Trailing invisible cells are dropped, so it may be
+ * empty. */
 static int span_length(const struct cell *cell, int cells_max) {
     int count = 1;
     for (int blanks = 0; count < cells_max; count++) {
@@ -158,14 +158,13 @@ static int span_length(const struct cell *cell, int cells_max) {
     }
 
     if (cell->reverse || cell->style == STYLE_STATUS)
-        return count; /* they have a background */
+        return count; /* blanks with a background are visible */
     while (count > 0 && cell[count - 1].rune == ' ')
         count--;
     return count;
 }
 
-/* Writes the screen as an SVG picture: piece by piece its background, its thin, thick and solid
- * strokes, and its text. */
+/* Writes the screen as SVG: for each span the background, the strokes and the text. */
 static void write_svg(const struct cells *cells, enum theme theme, FILE *out) {
     const struct theme_attrs plain = { THEME_DEFAULT, THEME_DEFAULT, 0 };
     const int width = 2 * MARGIN + cells->cols * CELL_WIDTH;
@@ -205,12 +204,12 @@ static void write_svg(const struct cells *cells, enum theme theme, FILE *out) {
                     reverse ? foreground : background);
         }
 
-        /* These are all the widths that `strokes` has. */
+        /* The three widths in `strokes`. */
         write_strokes(&span, 1, out);
         write_strokes(&span, 3, out);
         write_strokes(&span, CELL_WIDTH, out);
         write_text(&span, theme_foreground_rgb(theme, plain), out);
-        /* Go on behind the piece; the loop adds the last 1. */
+        /* Skip the span; the loop adds the last 1. */
         at += span.count - 1;
     }
 

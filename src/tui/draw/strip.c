@@ -1,4 +1,4 @@
-/* One row of items, of which the least important are left out. */
+/* Lays out and draws a strip. */
 #include "tui/draw/strip.h"
 
 #include <stdarg.h>
@@ -61,7 +61,7 @@ void strip_draw(struct strip *self, struct cells *cells, struct rect rect) {
         /* The separator ends just before `col`.  The first item, in column 1, has none. */
         if (separates && !item->is_right_aligned && col > 1)
             draw_text_right(cells, rect, 0, col, STYLE_FRAME, self->separator);
-        /* Items on the right are moved by all the columns that are spare. */
+        /* Right-aligned items shift by the unused columns. */
         item->col = item->is_right_aligned ? col + rect.cols - width : col;
         col += cells_text(cells, rect, 0, item->col, item->style, item->text) + gap;
     }

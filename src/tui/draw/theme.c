@@ -1,4 +1,4 @@
-/* What styles look like, and what replaces each glyph in ASCII. */
+/* The style table, and ASCII replacements for glyphs. */
 #include "tui/draw/theme.h"
 
 #include <stdbool.h>
@@ -13,12 +13,13 @@
 enum { NONE = THEME_DEFAULT };
 enum { B = THEME_BOLD, D = THEME_DIM, R = THEME_REVERSE, U = THEME_UNDERLINE };
 
-/* Themes differ in their colours, not in emphasis.  Every state also has a word and a glyph. */
+/* Themes differ only in colours.  Colour is never the only cue: every state also has a label and a
+ * glyph. */
 static const struct {
-    uint8_t mono, attributes_8;     /* attributes without colours, and with 8 */
-    int8_t colour[2];               /* of these 8 */
-    uint8_t attributes_256;         /* attributes with 256 colours */
-    int16_t colour_256[THEME_MONO]; /* of these 256, by theme */
+    uint8_t mono, attributes_8; /* attributes for monochrome and for 8 colours */
+    int8_t colour[2];           /* for 8 colours */
+    uint8_t attributes_256;
+    int16_t colour_256[THEME_MONO]; /* by theme */
 } style_table[] = {
 #define X(symbol, ...) { __VA_ARGS__ },
     STYLES(X)
@@ -50,7 +51,7 @@ struct theme_attrs theme_attrs(enum theme theme, enum depth depth, enum style st
         return (struct theme_attrs){ style_table[style].colour[light], NONE,
                                      style_table[style].attributes_8 };
 
-    /* THEME_MONO is the last theme, and has no entry in `colour_256`.  Only the status bar has a
+    /* THEME_MONO is the last theme and has no entry in `colour_256`.  Only the status bar has a
      * background. */
     struct theme_attrs attrs = { style_table[style].colour_256[theme], NONE,
                                  style_table[style].attributes_256 };

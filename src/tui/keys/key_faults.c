@@ -1,4 +1,4 @@
-/* The keys that isolate a node, heal the network and undo a fault. */
+/* Key handlers that isolate a node, heal the network and undo a fault. */
 #include "tui/keys/key_faults.h"
 
 #include <sys/stat.h>
@@ -52,7 +52,7 @@ void key_undo(struct dashboard *d) {
     if (!action_prepare(d))
         return;
 
-    /* A fault that still waits for a leader is the last one. */
+    /* A fault that is still waiting for a leader is the most recent one. */
     if (pending_cancel(d))
         return;
 
@@ -68,13 +68,13 @@ void key_undo(struct dashboard *d) {
     const struct command undone = d->command_log->row[fault].command;
     action_submit(d, repairs, count);
 
-    /* Undoing a fault does not bring the old leader back: say so. */
+    /* Point out that undoing a fault does not restore the old leader. */
     const struct state *state = dashboard_present(d)->state;
     const uint8_t leader = state_leader(state, d->present_us);
     struct text message = status_message_begin(d);
     text_add(&message, "undone: ");
     command_print(&undone, &message);
-    /* The role in which a polled node returns is unknown until it is asked. */
+    /* A polled node's new role is unknown until the next poll. */
     if (command_kills(undone.kind) && !state->subject->is_polled)
         text_addf(&message, "; %s %s", compact_names(repairs->nodes).data,
                   set_count(repairs->nodes) > 1 ? "return as followers" : "returns as a follower");

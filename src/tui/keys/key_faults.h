@@ -1,5 +1,5 @@
-/* The keys that isolate a node, heal the network and undo a fault.  Each answers why, if it cannot.
- */
+/* Key handlers that isolate a node, heal the network and undo a fault.  Each shows an error in the
+ * status message if it cannot act. */
 #pragma once
 
 #include "tui/model/dashboard.h"
@@ -8,5 +8,5 @@
 void key_isolate(struct dashboard *d);
 /* Restores all links. */
 void key_heal(struct dashboard *d);
-/* Undoes the last fault that is still in force. */
+/* Undoes the most recent fault that is still active. */
 void key_undo(struct dashboard *d);

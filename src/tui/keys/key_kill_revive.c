@@ -1,4 +1,4 @@
-/* The keys that kill, pause and revive a node. */
+/* Key handlers that kill, pause and revive a node. */
 #include "tui/keys/key_kill_revive.h"
 
 #include "core/base/node.h"

@@ -1,5 +1,5 @@
-/* The keys that kill, pause and revive a node.  Each answers why, if it cannot.
- * pages/key_bindings.c binds them to their letters. */
+/* Key handlers that kill, pause and revive a node.  Each shows an error in the status message if it
+ * cannot act.  The bindings are in pages/key_bindings.c. */
 #pragma once
 
 #include "tui/model/dashboard.h"
@@ -8,5 +8,5 @@
 void key_kill_or_pause(struct dashboard *d);
 /* Revives the selected node if it is down, or else the one that went down last. */
 void key_revive(struct dashboard *d);
-/* Kills the leader.  If there is none yet, it waits for one. */
+/* Kills the leader, or the next one to be elected if there is none. */
 void key_kill_leader(struct dashboard *d);

@@ -1,4 +1,4 @@
-/* The keys that select a node, open and close pages, and leave. */
+/* Key handlers that select a node, open and close pages, and quit. */
 #include "tui/keys/key_navigation.h"
 
 #include <limits.h>
@@ -13,8 +13,8 @@
 #include "tui/widgets/key.h"
 #include "tui/widgets/page.h"
 
-/* Selects the panel in a direction, given as a unit vector: of those most in line with the selected
- * panel, the nearest. */
+/* Selects the best aligned, then nearest, panel in the direction of the unit vector (down,
+ * right). */
 static void select_towards(struct dashboard *d, int down, int right) {
     const uint8_t from = d->selected;
     int best_cost = INT_MAX;
@@ -46,8 +46,8 @@ void key_select(struct dashboard *d) {
 }
 
 void key_page(struct dashboard *d) {
-    /* Only the keys of pages call this, so the search always finds one.  F1 stands for ?, the
-     * help. */
+    /* Only page keys are bound to this handler, so the search always succeeds.  F1 is an alias of
+     * ?. */
     const struct page *const *at = d->page_set->pages;
     int codes[KEY_CODES_MAX];
     const int code = d->key == CODE_F1 ? '?' : d->key;

@@ -1,16 +1,15 @@
-/* The keys that select a node, open and close pages, and leave. */
+/* Key handlers that select a node, open and close pages, and quit. */
 #pragma once
 
 #include "tui/model/dashboard.h"
 
-/* Selects the node of a digit, the next or previous one (Tab, S-Tab), or the one that an arrow
- * points to. */
+/* Selects a node by digit, by Tab or S-Tab, or by arrow direction. */
 void key_select(struct dashboard *d);
-/* Opens the page whose key this is; on that page itself, returns home. */
+/* Opens the page bound to the pressed key, or closes it if it is already open. */
 void key_page(struct dashboard *d);
-/* Closes the topmost sheet or dialog, or else returns to the first page. */
+/* Closes the topmost sheet or dialog, or else returns to the main page. */
 void key_close(struct dashboard *d);
-/* Ends the dashboard, if the display allows that. */
+/* Quits the dashboard, if the display allows it. */
 void key_quit(struct dashboard *d);
-/* Makes the terminal draw every cell of the next frame. */
+/* Forces a full redraw. */
 void key_redraw(struct dashboard *d);

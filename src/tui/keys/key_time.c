@@ -1,4 +1,4 @@
-/* The keys that pause, step, change the speed and move through the past. */
+/* Key handlers that pause, step, change the speed and move through the history. */
 #include "tui/keys/key_time.h"
 
 #include "core/base/macros.h"
@@ -18,8 +18,8 @@
 void key_speed(struct dashboard *d) {
     static const uint32_t speeds[] = { SPEED_MIN_PERMILLE, 20, 50, 100, 200, 500, 1000, 2000, 5000,
                                        SPEED_MAX_PERMILLE };
-    /* `now` is the actual speed, also if it is automatic.  `slower` and `faster` stay 0 if the
-     * list has none, whereas speed_set() takes 0 for automatic. */
+    /* `now` is the effective speed, even if automatic.  `slower` and `faster` stay 0 at the ends of
+     * the list; do not pass that to speed_set(), where 0 means automatic. */
     const uint32_t now = speed_now(d);
     uint32_t slower = 0, faster = 0;
 
@@ -62,7 +62,7 @@ void key_pause(struct dashboard *d) {
         head->is_playing = !head->is_playing;
         if (head->is_playing && !d->is_live && head->t_us >= head->last_us)
             playhead_seek(head, 0);
-        /* The playback counts real time from here. */
+        /* Playback measures real time from here. */
         d->playback_us = d->real_us;
         dashboard_update_view(d);
     } else if (d->lesson.has_paused_clock) {
@@ -76,8 +76,8 @@ void key_pause(struct dashboard *d) {
 }
 
 void key_step(struct dashboard *d) {
-    /* d->key is '.', which key_jump() takes for one event forward.  A lesson's page that holds
-     * the clock still allows a step if it asks for this key. */
+    /* d->key is '.', which key_jump() treats as one event forward.  A lesson page that pauses the
+     * clock allows a step only if it asks for this key. */
     if (d->playhead->is_past) {
         key_jump(d);
     } else if (d->session->header.subject->runs_in_real_time) {

@@ -1,13 +1,13 @@
-/* The keys that pause, step, change the speed and move through the past. */
+/* Key handlers that pause, step, change the speed and move through the history. */
 #pragma once
 
 #include "tui/model/dashboard.h"
 
-/* Stops the clock or lets it run; in the past, holds or plays. */
+/* Stops or starts the clock; in the past, stops or starts the playback. */
 void key_pause(struct dashboard *d);
-/* Lets the paused clock run for one hop; in the past, goes one event forward. */
+/* Advances the paused clock by one hop; in the past, by one event. */
 void key_step(struct dashboard *d);
-/* , and . go by events; < and > by marks. */
+/* Jumps to the previous or next event (, and .) or timeline mark (< and >). */
 void key_jump(struct dashboard *d);
-/* + is faster, - is slower, and = is automatic. */
+/* Changes the speed: + is faster, - is slower, and = is automatic. */
 void key_speed(struct dashboard *d);

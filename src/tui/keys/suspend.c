@@ -1,4 +1,4 @@
-/* Gives the terminal back to the shell for a while. */
+/* Suspends and resumes the dashboard. */
 #include "tui/keys/suspend.h"
 
 #include "tui/model/status_message.h"
@@ -7,18 +7,19 @@
 #include "tui/terminal/display.h"
 
 void suspend_process(struct dashboard *d) {
-    const bool pauses = d->session->engine.has_own_clocks && !d->is_paused; /* they would run on */
+    /* They would keep running. */
+    const bool pauses = d->session->engine.has_own_clocks && !d->is_paused;
     if (pauses)
         speed_set_paused(d, true);
     display_suspend();
     if (pauses)
         speed_set_paused(d, false);
 
-    /* A signal that ends the program may have come while it was stopped. */
+    /* A terminating signal may have arrived while the process was stopped. */
     const int signal = display_take_signals().terminating;
     dashboard_end_by_signal(d, signal);
     if (signal == 0)
-        display_resume(); /* else the terminal is no longer ours */
+        display_resume(); /* after such a signal the terminal belongs to the shell */
     d->needs_redraw = true;
 }
 

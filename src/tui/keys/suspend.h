@@ -1,10 +1,10 @@
-/* Gives the terminal back to the shell for a while. */
+/* Job control: suspends the dashboard and returns the terminal to the shell. */
 #pragma once
 
 #include "tui/model/dashboard.h"
 
-/* Stops the process, and returns when the shell continues it.  Nodes with clocks of their own are
- * paused meanwhile. */
+/* Stops the process and returns when it is continued.  Nodes with their own clocks are paused
+ * meanwhile. */
 void suspend_process(struct dashboard *d);
-/* ^Z: suspends the process, or refuses if there is no terminal. */
+/* Handles ^Z: suspends the process, or shows an error if there is no terminal. */
 void suspend_by_key(struct dashboard *d);

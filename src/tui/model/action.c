@@ -1,4 +1,4 @@
-/* Carries out the user's commands on the cluster. */
+/* Submits the user's commands to the cluster. */
 #include "tui/model/action.h"
 
 #include "core/base/node.h"

@@ -1,4 +1,4 @@
-/* Acting on the ring. */
+/* Submits the user's commands to the cluster. */
 #pragma once
 
 #include <stdbool.h>
@@ -8,11 +8,11 @@
 
 struct dashboard;
 
-/* Returns the screen to the present, where every fault strikes.  Call it before choosing commands
- * from what is shown.  False: the user may not act, and the answer says why. */
+/* Returns the view to the present, where commands take effect.  Call it before choosing commands
+ * from the view.  Returns false, with a status message, if the user may not act. */
 bool action_prepare(struct dashboard *d);
 
-/* Carries out commands in one instant.  Requires that the present is shown. */
+/* Submits commands to take effect at the same instant.  The view must be at the present. */
 void action_submit(struct dashboard *d, const struct command *commands, int count);
-/* Likewise carries out one command on one node. */
+/* Submits one command for one node, like action_submit(). */
 void action_on_node(struct dashboard *d, enum command_kind kind, uint8_t node);

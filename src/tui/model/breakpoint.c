@@ -14,8 +14,8 @@
 #include "tui/model/dashboard.h"
 #include "tui/model/speed.h"
 
-/* Starts to watch the condition at now_us.  If it is true already, remembers since when, so that
- * only its next change to true is a hit. */
+/* Starts watching the condition at now_us.  If it is already true, only its next change to true is
+ * a hit. */
 static void arm(struct breakpoint *self, const struct state *state, int64_t now_us) {
     self->is_armed = true;
     self->checked_us = now_us;
@@ -49,12 +49,12 @@ bool breakpoint_command(struct dashboard *d, const char *arguments, struct state
 bool breakpoint_is_hit(struct breakpoint *self, const struct state *state, int64_t now_us) {
     if (!self->is_armed)
         return false;
-    if (now_us < self->checked_us) { /* the user went back */
+    if (now_us < self->checked_us) { /* the user moved back in time */
         arm(self, state, now_us);
         return false;
     }
 
-    /* state->now_us is the time of the last event; the state says nothing about earlier times. */
+    /* The state is valid only from its last event, at state->now_us. */
     int64_t at_us = time_max(state->now_us, self->checked_us);
     for (; self->is_armed && at_us <= now_us;
          at_us = condition_recheck_us(&self->watch, state, at_us)) {
@@ -62,7 +62,7 @@ bool breakpoint_is_hit(struct breakpoint *self, const struct state *state, int64
         if (self->true_us == TIME_NEVER)
             self->already_us = TIME_NEVER;
 
-        /* It stays armed while the condition is false, or has been true ever since it was set. */
+        /* Stay armed while the condition is false, or has been true since it was set. */
         self->is_armed = self->true_us == self->already_us;
     }
 

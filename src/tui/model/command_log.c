@@ -1,8 +1,5 @@
-/* Logs a run's commands and their outcomes, to undo a fault or to save the run as a scenario.
- *
- * Each row of the log is a command, an expectation that was met or failed, a violation, or an
- * outcome: something that happened (a new leader, a refused write), worded as a line `expect ...`
- * for the scenario. */
+/* Implements the command log.  A row is a command, a met or failed expectation, a violation, or an
+ * outcome (a new leader, a refused write) stored as an `expect` statement. */
 #include "tui/model/command_log.h"
 
 #include <stdio.h>
@@ -40,7 +37,7 @@
 
 /* ---- recording -------------------------------------------------------------------------- */
 
-/* Appends a row.  Once the log is full it is marked as cut, and takes no more rows. */
+/* Appends a row, or marks the log as truncated if it is full. */
 static void add_row(struct command_log *self, int64_t t_us, enum command_log_kind kind,
                     const char *text) {
     self->is_truncated |= self->count == COMMAND_LOG_ROWS_MAX;
@@ -51,10 +48,9 @@ static void add_row(struct command_log *self, int64_t t_us, enum command_log_kin
     text_copy(row->text, sizeof row->text, text);
 }
 
-/* Returns how long a saved expectation waits, in whole seconds rounded up.  That is the time
- * within which a leader must be elected (property L1; a generous guess in real time), plus
- * the time that a changing membership needs to take in all nodes one by one.  If the outcome
- * took longer in this run (took_us), that time counts. */
+/* Returns the timeout of a saved expectation, rounded up to whole seconds.  It is the recovery
+ * bound (a generous guess for real-time subjects) plus the time for all nodes to join a changing
+ * membership, or took_us if that is longer. */
 static struct short_text deadline(const struct state *state, int64_t took_us) {
     const struct elect_config *elect = &state->elect;
     const struct timers *timers = &elect->timers;
@@ -85,7 +81,7 @@ static void add_violation(struct command_log *self, const struct state *state,
     self->row[self->count - 1].property = property;
 }
 
-/* Turns each step of the story that began with the newest event into an expectation. */
+/* Logs an expectation for each incident step that began with the newest event. */
 static void add_incident(struct command_log *self, const struct incident *incident,
                          const struct state *state) {
     int first = incident->count;
@@ -101,8 +97,8 @@ static void add_incident(struct command_log *self, const struct incident *incide
         if (step->kind == INCIDENT_LEASE_EXPIRED && state_leader(state, step->t_us) == NODE_NONE)
             add_outcome(self, state, "no leader");
 
-        /* The leader has kept its place.  If no quorum is required, it may only have outlasted
-         * another leader, so nothing is expected then. */
+        /* Without a quorum the leader may only have outlasted a competing leader, so expect nothing
+         * then. */
         if (step->kind == INCIDENT_STILL_LEAD && state->elect.policy != QUORUM_NONE)
             add_row(self, state->now_us, LOGGED_STABLE,
                     text_temp("expect stable for %s",
@@ -114,7 +110,7 @@ void command_log_event(struct command_log *self, const struct event *event,
                        const struct view *after) {
     const struct state *state = after->state;
     if (!state->subject->runs_in_real_time)
-        add_incident(self, &after->incident, state); /* others do not repeat */
+        add_incident(self, &after->incident, state); /* real-time runs are not reproducible */
     self->events = state->events;
 
     const struct roles roles = role_tracker_on_event(&self->tracker, event, state);
@@ -128,7 +124,7 @@ void command_log_event(struct command_log *self, const struct event *event,
     } else if (event->kind == EVENT_EXPECT) {
         add_row(self, event->t_us, event->met ? LOGGED_MET : LOGGED_FAILED, event->statement);
     } else if (event->kind == EVENT_VIOLATION && event->property < PROPERTY_COUNT) {
-        /* A violation that the scenario `expected` gets the row of that expectation. */
+        /* An expected violation is logged through its expectation. */
         if ((self->violated >> event->property & 1u) == 0 && !event->expected)
             add_violation(self, state, event->property);
         self->violated |= UINT32_C(1) << event->property;
@@ -137,8 +133,8 @@ void command_log_event(struct command_log *self, const struct event *event,
 
 /* ---- undoing the last fault ------------------------------------------------------------- */
 
-/* Returns the size of a fault of messages, clocks or disks, in the command's own unit (1 for a
- * disk that fails or hangs).  It is 0 for other rows, and for repairs such as `loss 0%`. */
+/* Returns the magnitude of a message, clock or disk fault in the command's unit (1 for a disk that
+ * fails or hangs).  Returns 0 for other rows, and for repairs such as `loss 0%`. */
 static int64_t magnitude(const struct command_log_entry *row) {
     const struct command *command = &row->command;
     if (row->kind != LOGGED_COMMAND)
@@ -148,9 +144,8 @@ static int64_t magnitude(const struct command_log_entry *row) {
     return command->fails || command->hangs ? 1 : command->delay_us;
 }
 
-/* Returns whether a row after row `fault` and before row `end` has repaired that fault: a
- * command of the same kind with strength 0, for the same link or all links, or for all of its
- * nodes. */
+/* Returns true if a row between `fault` and `end` repairs the fault: a command of the same kind
+ * with magnitude 0 that covers its link or all its nodes. */
 static bool is_repaired(const struct command_log *self, int fault, int end) {
     const struct command *injected = &self->row[fault].command;
     for (const struct command_log_entry *row = &self->row[fault + 1]; row < &self->row[end];
@@ -168,7 +163,7 @@ static bool is_repaired(const struct command_log *self, int fault, int end) {
     return false;
 }
 
-/* The links that are cut before row `end`. */
+/* Returns the links that are cut before row `end`. */
 static struct cuts cuts_before(const struct command_log *self, int end, uint8_t nodes) {
     struct cuts cuts;
     cuts_init(&cuts, nodes);
@@ -180,14 +175,14 @@ static struct cuts cuts_before(const struct command_log *self, int end, uint8_t 
     return cuts;
 }
 
-/* Stores the commands that restore the links that were whole before row `fault` and are cut now,
- * and returns their number.  If no link was cut before, that is one `heal` of everything. */
+/* Stores the commands that restore the links cut since row `fault`, and returns their number.  If
+ * no link was cut before that row, uses a single `heal`. */
 static int heal(const struct command_log *self, int fault, const struct state *state,
                 struct command *out) {
     const struct cuts all_before = cuts_before(self, fault, state->elect.nodes);
     const struct cuts before = cuts_if_plugged(&all_before), now = cuts_if_plugged(&state->cuts);
     int count = 0;
-    /* A heal that names no link heals all.  It counts as 1 command if any link is cut now. */
+    /* A heal without a link heals all links.  It is needed only if a link is cut now. */
     out[0] = command_for(COMMAND_HEAL, SET_EMPTY);
     if (!cuts_any(&all_before) && set_is_empty(state->obstructed))
         return cuts_any(&now);
@@ -199,7 +194,7 @@ static int heal(const struct command_log *self, int fault, const struct state *s
             if (!forward && !backward)
                 continue;
 
-            /* A direction that an earlier fault holds keeps its messages. */
+            /* Keep holding a direction that an earlier fault holds. */
             const uint8_t from = forward || !cuts_is_held(&before, x, y) ? x : y;
             const uint8_t to = from == x ? y : x;
             out[count++] = (struct command){ .kind = COMMAND_HEAL,
@@ -227,7 +222,7 @@ bool command_log_inverse(const struct subject *subject, const struct command *fa
     return true;
 }
 
-/* Narrows a repair down to the nodes that still need it.  Returns false if none does. */
+/* Restricts a repair to the nodes that still need it.  Returns false if there are none. */
 static bool restrict_to_needed(const struct state *state, struct command *repair) {
     if (repair->kind == COMMAND_PLUG)
         repair->nodes = set_intersect(repair->nodes, state->cuts.unplugged);
@@ -241,8 +236,8 @@ static bool restrict_to_needed(const struct state *state, struct command *repair
     return !set_is_empty(repair->nodes);
 }
 
-/* Stores the commands that undo row `fault`, and returns their number: 0 if it is no fault, or
- * is no longer in force.  `state` is the cluster after the rows before `end`. */
+/* Stores the commands that undo row `fault`, and returns their number: 0 if the row is not an
+ * active fault.  `state` reflects the rows before `end`. */
 static int repair(const struct command_log *self, int fault, int end, const struct state *state,
                   struct command *out) {
     const struct command *injected = &self->row[fault].command;
@@ -256,7 +251,7 @@ static int repair(const struct command_log *self, int fault, int end, const stru
     if (magnitude(&self->row[fault]) == 0 || is_repaired(self, fault, end))
         return 0;
 
-    /* The repair is the same command with strength 0. */
+    /* The repair is the same command with magnitude 0. */
     *out = *injected;
     out->delay_us = 0;
     out->ppm = 0;
@@ -270,7 +265,7 @@ static int repair(const struct command_log *self, int fault, int end, const stru
 
 int command_log_repair(const struct command_log *self, const struct state *state, int64_t now_us,
                        int *fault, struct command out[COMMAND_LOG_REPAIRS_MAX]) {
-    /* Rows after now_us do not count, for the screen may show the past. */
+    /* Ignore rows after now_us, since the screen may show the past. */
     int end = self->count;
     while (end > 0 && self->row[end - 1].t_us > now_us)
         end--;
@@ -288,11 +283,10 @@ int command_log_repair(const struct command_log *self, const struct state *state
 
 /* ---- writing a scenario ----------------------------------------------------------------- */
 
-/* Returns the prefix for an expectation at row `end`: "" if the election guarantees the outcome,
- * or else a comment sign with a reason, which disables the line.  Nothing is guaranteed if rules
- * or timer inequalities are broken on purpose, if the model checker chose the events, if
- * messages, clocks or disks are still faulty, or if the cuts do not split the cluster into clean
- * groups. */
+/* Returns "" if the election guarantees the expectation at row `end`, or else a prefix that
+ * comments it out.  Nothing is guaranteed if rules or timer constraints are broken, the model
+ * checker chose the events, a message, clock or disk fault is active, or the cuts do not form a
+ * clean partition. */
 static const char *guarantee_prefix(const struct command_log *self,
                                     const struct trace_header *header, int end,
                                     const struct cuts *cuts) {
@@ -312,9 +306,8 @@ static const char *guarantee_prefix(const struct command_log *self,
     return cuts_are_clean(cuts) ? "" : "# hard to say: ";
 }
 
-/* Writes row `i`, an outcome, as an expectation that follows the line before it at once ("+0s").
- * `expect stable` is left out if the next command came within one lease, for that would disturb
- * it. */
+/* Writes outcome row `i` as a "+0s" expectation.  Omits `expect stable` if the next command came
+ * within one lease. */
 static void write_outcome(const struct command_log *self, int i, const struct trace_header *header,
                           FILE *out) {
     const struct command_log_entry *row = &self->row[i];
@@ -323,13 +316,13 @@ static void write_outcome(const struct command_log *self, int i, const struct tr
         next++;
     if (row->kind == LOGGED_STABLE && next < self->count &&
         self->row[next].t_us <= row->t_us + header->elect.timers.lease_us)
-        return; /* the next command came too soon */
+        return;
 
     const struct cuts cuts = cuts_before(self, i, header->elect.nodes);
     print(out, "%s+0s %s\n", guarantee_prefix(self, header, i, &cuts), row->text);
 }
 
-/* Writes a violation as a comment, so that it is not expected and makes the scenario fail. */
+/* Writes a violation's expectation commented out, so that the violation fails the scenario. */
 static void write_violation(const struct command_log_entry *row, FILE *out) {
     print(out,
           "# Here %s was violated.  This scenario fails for as long as that happens.\n"
@@ -338,8 +331,8 @@ static void write_violation(const struct command_log_entry *row, FILE *out) {
           property_title(row->property), row->text);
 }
 
-/* Writes a line that keeps the run going until a little after the last violation, unless the last
- * command is late enough.  The expectations alone might all be met before it. */
+/* Writes a statement that keeps the run going until shortly after the last violation, unless the
+ * last command already does.  Otherwise the run could end before the violation. */
 static void write_wait_for_violation(const struct command_log *self, const struct state *state,
                                      const struct trace_header *header, bool has_overlap,
                                      FILE *out) {
@@ -356,7 +349,7 @@ static void write_wait_for_violation(const struct command_log *self, const struc
     print(out, "%s note the damage had happened by now\n", short_duration(seconds * US_PER_S).data);
 }
 
-/* Returns what the subject says about saving this run, or else what is usual. */
+/* Returns the subject's parameters for saving this run, or the defaults. */
 static struct saved_run describe_saved(const struct trace_header *header,
                                        const struct state *state) {
     const struct subject_tui *tui = subject_tui_of(header->subject);
@@ -372,9 +365,9 @@ static struct saved_run describe_saved(const struct trace_header *header,
     return saved;
 }
 
-/* Nodes that report their roles may claim to lead at the same time, unless `overlap` limits that.
- * If the run had a split brain that was no violation, this sets a limit in *settings that it
- * exceeds, and returns true. */
+/* Nodes that report their roles may lead at the same time unless `overlap` is set.  If the run had
+ * a split brain that was not a violation, sets a limit in *settings that it exceeds, and returns
+ * true. */
 static bool forbid_split_brain(const struct command_log *self, const struct saved_run *saved,
                                struct settings *settings) {
     const uint32_t two_leaders = 1u << PROPERTY_ELECTION_SAFETY | 1u << PROPERTY_SINGLE_LEADER;
@@ -386,9 +379,9 @@ static bool forbid_split_brain(const struct command_log *self, const struct save
     return true;
 }
 
-/* Returns the prefix that turns a row into a comment, or "" if the row can be played again.  A
- * met expectation is written at the time when it was decided, which is too late for one that
- * must last (`for`).  Its text may come from a trace and be anything, so it is parsed first. */
+/* Returns the prefix that comments a row out, or "" if the row can be rerun.  A met expectation is
+ * written at the time it was decided, which is too late for a `for` condition.  The text may come
+ * from an untrusted trace, so it is parsed first. */
 static const char *comment_prefix(const struct command_log_entry *row) {
     struct statement statement;
     struct statement_error error;
@@ -401,8 +394,8 @@ static const char *comment_prefix(const struct command_log_entry *row) {
     return statement.condition.is_sustained ? "# met: " : "";
 }
 
-/* Writes the last line of the scenario.  It expects that the largest connected group of running
- * nodes agrees on a leader if that group is a quorum, and otherwise that no node leads. */
+/* Writes the final expectation: agreement in the largest connected group of running nodes if it is
+ * a quorum, and otherwise no leader. */
 static void write_end(const struct command_log *self, const struct state *state,
                       const struct trace_header *header, FILE *out) {
     const enum quorum_policy policy = header->elect.policy;
@@ -415,14 +408,14 @@ static void write_end(const struct command_log *self, const struct state *state,
             group = mutual;
     }
 
-    /* The running nodes stand in for the membership, which only QUORUM_ACTIVE looks at. */
+    /* Use the running nodes as the membership, which only QUORUM_ACTIVE needs. */
     const bool quorum = !set_is_empty(group) &&
                         quorum_reached(policy, state->elect.nodes, state_live(state), group);
     const char *among =
         quorum && !set_equal(group, awake) ? text_temp(" in %s", short_set(group).data) : "";
 
-    /* If no quorum is required, the next election may make two leaders of one term.  One is
-     * still to come if the group does not acknowledge one leader yet (NODE_NONE). */
+    /* Without a quorum, the next election may produce two leaders in one term.  An election is
+     * still to come if the group has not agreed on a leader. */
     const bool is_undecided =
         policy == QUORUM_NONE && state_agreed_leader(state, group, state->now_us) == NODE_NONE;
     print(out, "%s+0s expect %s%s within %s\n",

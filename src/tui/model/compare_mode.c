@@ -1,6 +1,5 @@
-/* Two worlds side by side: opening, hiding and closing the second run.  The second world gets
- * the same commands as the first, but has some other settings (`overrides`), such as another quorum
- * or program. */
+/* Opens, hides and closes the comparison cluster.  It receives the same commands as the main
+ * cluster but has different settings, such as another quorum or program. */
 #include "tui/model/compare_mode.h"
 
 #include "core/base/error.h"
@@ -16,7 +15,8 @@
 #include "tui/model/dashboard.h"
 #include "tui/model/limits.h"
 
-static struct comparison *hidden; /* owned: a real second cluster that runs on while not shown */
+/* Owned; a real comparison cluster that keeps running while hidden. */
+static struct comparison *hidden;
 
 struct comparison *compare_mode_cluster(const struct dashboard *d) {
     return d->comparison != NULL ? d->comparison : hidden;
@@ -28,8 +28,8 @@ void compare_mode_close(struct dashboard *d) {
     hidden = NULL;
 }
 
-/* Returns whether it is too late to start a second world.  One in real time cannot repeat what has
- * happened, so it must be running, and no command may have been given yet. */
+/* Returns true if it is too late to start a comparison cluster.  A real-time cluster cannot replay
+ * the past, so the run must be live, unpaused and without commands so far. */
 static bool is_too_late(const struct dashboard *d) {
     return d->session->header.subject->runs_in_real_time &&
            (!d->is_live || d->is_paused || d->command_log->count > 0);
@@ -63,12 +63,12 @@ bool compare_mode_choose(struct dashboard *d, const struct settings *overrides) 
     return opened;
 }
 
-/* Returns whether a second world with the settings `overrides` would be the same as the first. That
- * happens after a restart with the second world's quorum or program. */
+/* Returns true if `overrides` would give the same cluster as the main one.  That happens after a
+ * restart with the comparison cluster's quorum or program. */
 static bool equals_main(const struct dashboard *d, const struct settings *overrides) {
     const struct trace_header *main_header = &d->session->header;
-    /* The first run has had no restart.  Only a second world that sets nothing but the program,
-     * or nothing but the quorum, is compared. */
+    /* The first run cannot be a restart.  Only overrides of just the program, or just the quorum,
+     * are compared. */
     if (d->next->number == 1 || main_header->subject->runs_in_real_time)
         return false;
     if (overrides->specified == SETTING_BIT(PROGRAM))
@@ -83,7 +83,7 @@ bool compare_mode_toggle(struct dashboard *d) {
     const struct subject *subject = main_header->subject;
     struct comparison *shown = d->comparison;
     if (subject->runs_in_real_time && compare_mode_cluster(d) != NULL) {
-        /* Hide or show it, for a real cluster could not be restarted. */
+        /* Only hide or show it, since a real cluster cannot be reopened. */
         d->comparison = hidden;
         hidden = shown;
         if (shown != NULL)
@@ -95,11 +95,11 @@ bool compare_mode_toggle(struct dashboard *d) {
         compare_mode_open(d, &d->next->comparison);
     } else if (subject->runs_in_real_time) {
         return false;
-    } else { /* the opposite quorum; next to programs the built-in election */
+    } else { /* default: the opposite quorum, or the built-in election for programs */
         struct settings overrides;
         settings_init(&overrides);
-        /* The setting of a program with an empty command means the built-in election.  The
-         * opposite of no quorum is a majority of the membership (QUORUM_ACTIVE). */
+        /* An empty program command means the built-in election.  The opposite of QUORUM_NONE is
+         * QUORUM_ACTIVE. */
         overrides.specified =
             subject->has_known_quorum ? SETTING_BIT(QUORUM) : SETTING_BIT(PROGRAM);
         overrides.quorum = main_header->elect.policy == QUORUM_NONE ? QUORUM_ACTIVE : QUORUM_NONE;

@@ -1,4 +1,4 @@
-/* Two worlds side by side: d->second follows the run that is shown. */
+/* Compare mode: shows a comparison cluster next to the main one. */
 #pragma once
 
 #include <stdbool.h>
@@ -8,20 +8,18 @@
 
 struct dashboard;
 
-/* The second run, shown or hidden; NULL: there is none. */
+/* Returns the comparison cluster, shown or hidden, or NULL. */
 struct comparison *compare_mode_cluster(const struct dashboard *d);
-/* Replaces the second run by one with these settings over those of the first.  False: the answer
- * says why not. */
+/* Replaces the comparison cluster with one that applies `overrides` to the main cluster's settings.
+ * Shows an error and returns false on failure. */
 bool compare_mode_open(struct dashboard *d, const struct settings *overrides);
-/* Opens a second world as compare_mode_open() does, and makes it the one that `W` opens.  Its
- * settings are also remembered if it is only too late, so that they apply after a restart.  Returns
- * whether it was opened. */
+/* Like compare_mode_open(), and also remembers the settings for `W`.  They are remembered even if
+ * it is too late to open the cluster, so that they apply after a restart. */
 bool compare_mode_choose(struct dashboard *d, const struct settings *overrides);
-/* Ends the second run, shown or hidden, if there is one. */
+/* Stops the comparison cluster, if any. */
 void compare_mode_close(struct dashboard *d);
-/* Shows the second world, or returns to one world.  False: nothing was done, because the user has
- * to choose the second world first. */
+/* Shows or hides the comparison cluster.  Returns false if the user has to choose one first. */
 bool compare_mode_toggle(struct dashboard *d);
-/* Returns the i-th name that a world can run: the built-in election, then the programs of the
- * gallery, then those that subjects offer.  It is NULL after the last. */
+/* Returns the name of program `i` that a cluster can run: the built-in election, the example
+ * programs, then the subjects' catalogs.  Returns NULL past the last. */
 const char *compare_mode_program_name(int i);

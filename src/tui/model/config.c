@@ -42,7 +42,7 @@ bool config_parse(const char *line, size_t length, struct preferences *out,
                   struct statement_error *error) {
     struct preferences preferences = *out;
     struct reader in;
-    /* The file has no names of nodes, so their number does not matter. */
+    /* The file never names nodes, so any node count will do. */
     reader_init(&in, line, length, NODES_MAX);
     if (reader_word(&in, "theme")) {
         const int theme = reader_choice(&in, theme_names, THEME_COUNT);
@@ -53,7 +53,6 @@ bool config_parse(const char *line, size_t length, struct preferences *out,
     } else if (reader_word(&in, "speed")) {
         read_speed(&in, &preferences.speed_permille);
     } else if (reader_has_word(&in)) {
-        /* Any other word is a mistake. */
         reader_fail(&in);
     }
 
@@ -84,7 +83,7 @@ void config_read(struct tui_options *options, char warning[STATUS_MESSAGE_BYTES]
 
     /* The default theme does not count as a choice.  A speed of 0 is automatic. */
     if (!options->has_theme &&
-        preferences.theme != THEME_NEUTRAL) { /* else the display's applies */
+        preferences.theme != THEME_NEUTRAL) { /* otherwise the display chooses */
         options->has_theme = true;
         options->theme = preferences.theme;
     }

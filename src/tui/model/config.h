@@ -1,7 +1,8 @@
-/* The user's defaults: $XDG_CONFIG_HOME/ringleader/config, which is only read.
+/* Reads the user's defaults from $XDG_CONFIG_HOME/ringleader/config.
  *
- * Its lines are `theme NAME` and `speed X`, as at the prompt.  Scripts of keys never read it: what
- * they see must not depend on who runs them. */
+ * The lines are `theme NAME` and `speed X`, as at the prompt.  Key scripts ignore the file, so that
+ * their output does not depend on the user.
+ */
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -19,9 +20,10 @@ struct preferences {
     uint32_t speed_permille; /* of the cluster's clock; 0: automatic */
 };
 
-/* Applies one line, without its line break.  False: *out is unchanged, and *error says why. */
+/* Applies one line, given without its line break.  On an error, leaves *out unchanged, sets *error
+ * and returns false. */
 bool config_parse(const char *line, size_t length, struct preferences *out,
                   struct statement_error *error);
-/* Fills in the options that are not given from every valid line.  `warning` gets the first mistake
- * as "FILE:LINE:COLUMN: ...", or "". */
+/* Fills in the unset options from the file's valid lines.  `warning` receives the first error as
+ * "FILE:LINE:COLUMN: ...", or "". */
 void config_read(struct tui_options *options, char warning[STATUS_MESSAGE_BYTES]);

@@ -1,4 +1,4 @@
-/* Leads from one lesson of the course to the next. */
+/* Moves from one lesson of the course to the next. */
 #include "tui/model/course.h"
 
 #include "core/base/text.h"
@@ -11,7 +11,7 @@
 #include "tui/model/next_run.h"
 #include "tui/model/progress.h"
 
-/* ---- where we are ----------------------------------------------------------------------- */
+/* ---- current position ---- */
 
 enum { NO_LESSON = -1 };
 
@@ -44,20 +44,20 @@ void course_describe_position(const struct dashboard *d, struct text *out) {
 
 /* ---- the last page ---------------------------------------------------------------------- */
 
-/* Returns whether the player has done all lines of its scenario, though the last page may still
- * wait to be turned.  A scenario that was stopped or interrupted is not through. */
+/* Returns true if all the scenario's lines have run, even if its last page is still shown.  A
+ * stopped or interrupted scenario is not complete. */
 static bool is_complete(const struct runner *runner) {
     const int left = runner->count - runner->index;
     if (runner->count == 0 || runner->is_interrupted)
         return false;
-    /* An `end` that is not carried out until the reader turns the page counts as done. */
+    /* An `end` that only waits for the page to be turned counts as done. */
     return left == 0 ||
            (left == 1 && runner->lines[runner->index].statement.kind == STATEMENT_END &&
             runner_awaits_page_turn(runner));
 }
 
-/* Returns whether the screen shows the last page of the course's current scenario, and shows
- * it as the lesson expects.  A scenario that `:play` has started is not part of the course. */
+/* Returns true if the last page of the current lesson is shown in the view that it expects.  A
+ * scenario started by `:play` is not part of the course. */
 static bool is_on_last_page(const struct dashboard *d) {
     return current_lesson(d) != NO_LESSON && d->started.scenario == NULL &&
            dashboard_shows_lesson(d) && is_complete(&d->session->runner) && !lesson_is_off_track(d);
@@ -68,9 +68,8 @@ bool course_is_next_ready(const struct dashboard *d) {
            !dashboard_is_running_scenario(d);
 }
 
-/* Appends the words for the end of the course. */
+/* Appends the end-of-course message. */
 static void describe_end(struct text *out) {
-    /* The first lesson that is not done, or -1. */
     const int missing = progress_next_lesson();
     if (missing < 0)
         text_add(out, "you have finished the course");
@@ -108,33 +107,32 @@ void course_continue(struct dashboard *d) {
     status_message_error(d, dashboard_shows_lesson(d)
                                 ? "the lesson continues once this step is done"
                                 : "there is nothing to confirm");
-    d->status_is_echo = true; /* it may not be true for long */
+    d->status_is_echo = true; /* expires quickly, since it may soon be stale */
 }
 
 bool course_enter(struct dashboard *d) {
     if (!is_on_last_page(d))
         return false;
 
-    /* Note this scenario as done before the run is replaced, or the end is described. */
+    /* Record the progress before replacing the run or describing the end of the course. */
     course_update_progress(d);
     const int next = following_lesson(d);
     if (next != NO_LESSON)
         return next_run_open(d, builtins[next].name);
 
-    /* The answer is the line that tells what a key did; `false` says that it is no refusal. */
     struct text message = status_message_begin(d);
     describe_end(&message);
     text_add(&message, "; L has more to try");
-    return false; /* the page is still to be turned */
+    return false; /* the caller still has to turn the page */
 }
 
 void course_update_progress(struct dashboard *d) {
     const struct runner *runner = &d->session->runner;
     struct runner_page page;
     if (d->next->is_starting)
-        return; /* d->next describes the next run already */
+        return; /* d->next already describes the next run */
     const bool has_page = dashboard_lesson_page(d, &page);
-    /* Go on if all lines are done, or the last page of text is shown (`step` of `steps`). */
+    /* Continue only if all lines have run or the last page is shown. */
     if (!is_complete(runner) && !(has_page && page.step == page.steps))
         return;
 

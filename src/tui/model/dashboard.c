@@ -1,4 +1,4 @@
-/* What follows from the state of the dashboard. */
+/* Queries on the dashboard's state. */
 #include "tui/model/dashboard.h"
 
 #include "core/base/error.h"
@@ -24,7 +24,7 @@ bool dashboard_has_logs(const struct dashboard *d) {
 }
 
 bool dashboard_may_act(struct dashboard *d) {
-    /* Refuse an action whose effect the user could not see: the last frame showed no ring.  */
+    /* Reject an action whose effect the user could not see. */
     const char *reason =
         d->is_too_small ? "not done: the window is too small" : dashboard_readonly_reason(d);
     return reason == NULL || status_message_error(d, "%s", reason);

@@ -1,4 +1,4 @@
-/* Takes the events of the session into the model. */
+/* Feeds the session's events into the model. */
 #include "tui/model/ingest.h"
 
 #include "core/base/error.h"
@@ -18,30 +18,29 @@
 #include "tui/model/compare_mode.h"
 
 enum { EVENTS_PER_BATCH = 5000 };
-enum { STILL_FRAME_US = 150000 }; /* real time between frames while only bars drain */
+enum { STILL_FRAME_US = 150000 }; /* frame interval (real time) while only the timer bars change */
 
-/* Takes the next event of the session, which also adds it to the history, and tells the user
- * about expectations.  Returns false if there is nothing more to take for now: the engine is
- * idle, the breakpoint is hit, or the run or trace has ended. */
+/* Consumes the session's next event, which adds it to the history, and reports expectations.
+ * Returns false if the engine is idle, the breakpoint is hit, or the run or trace has ended. */
 static bool consume_event(struct dashboard *d) {
     struct event event;
     const int64_t shown_us = d->playhead->t_us;
     const enum engine_status result = session_next(d->session, ENGINE_POLL, &event);
-    if (d->playhead->t_us != shown_us) /* the history has dropped the moment that was shown */
+    if (d->playhead->t_us != shown_us) /* the history dropped the displayed time */
         status_message_if_dropped(d, shown_us);
 
     d->is_up_to_date = result == ENGINE_IDLE;
     if (result == ENGINE_EVENT) {
         command_log_event(d->command_log, &event, dashboard_present(d));
         d->needs_redraw = true;
-        /* The expectations of a trace that is being read are old news, and are not announced. */
+        /* Do not announce expectations while a trace is being loaded. */
         if (event.kind == EVENT_EXPECT && !d->is_loading) {
             struct text statement = text_local(2 * EVENT_TEXT_BYTES);
             event_add_statement(event.statement, &d->session->header.elect.timers, &statement);
 
             if (!event.met)
                 status_message_error(d, "not met: %s", statement.data);
-            else if (event.scenario_line == 0) /* the user has typed it */
+            else if (event.scenario_line == 0) /* typed at the prompt */
                 status_message_info(d, "met: %s", statement.data);
         }
 
@@ -51,13 +50,13 @@ static bool consume_event(struct dashboard *d) {
     if (result == ENGINE_TIME || result == ENGINE_IDLE)
         return result == ENGINE_TIME;
 
-    /* The run has ended, or the trace is read to its end.  After a run without an error the
-     * dashboard stays open. */
+    /* The run or trace has ended.  The dashboard stays open unless the run had an error. */
     if (!d->is_loading) {
         d->should_exit = d->session->err != ERR_NONE;
         d->needs_redraw |= !d->has_ended;
         d->has_ended = true;
-    } else if (d->session->info.text[0] != '\0') { /* a recording is shown up to its mistake */
+        /* A corrupt recording is shown up to the error. */
+    } else if (d->session->info.text[0] != '\0') {
         status_message_error(d, "%s", d->session->info.text);
     }
 
@@ -70,7 +69,7 @@ void ingest_events(struct dashboard *d) {
     for (int i = 0; i < EVENTS_PER_BATCH && consume_event(d); i++)
         continue;
 
-    /* Time alone is worth a frame if something moves, or if a paused clock shows it exactly. */
+    /* Without events, redraw only if something moves or a paused clock shows the exact time. */
     const int64_t now_us = d->has_ended ? d->present_us : engine_now_us(&d->session->engine);
     if (now_us != d->present_us)
         d->needs_redraw |= d->is_paused || d->real_us - d->drawn_us >= STILL_FRAME_US ||
@@ -79,7 +78,6 @@ void ingest_events(struct dashboard *d) {
     d->present_us = time_max(now_us, dashboard_present(d)->state->now_us);
 
     lesson_update(d);
-    /* Only a cluster that still runs has a clock whose speed can be set. */
     if (d->is_live && !d->has_ended)
         speed_update(d);
     dashboard_update_view(d);
@@ -89,7 +87,8 @@ void ingest_events(struct dashboard *d) {
 
 bool ingest_comparison(struct dashboard *d) {
     struct comparison *comparison = compare_mode_cluster(d);
-    /* The second world must not pass a time up to which the first one's commands are known. */
+    /* The comparison cluster must not run past the time up to which the main cluster's commands are
+     * known. */
     const int64_t to_us = d->is_up_to_date ? d->present_us : d->playhead->last_us;
     struct err_info error;
     if (comparison == NULL)

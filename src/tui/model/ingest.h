@@ -1,12 +1,12 @@
-/* Takes what has happened into the model, and brings all that depends on it up to date. */
+/* Feeds the session's new events into the dashboard's model. */
 #pragma once
 
 #include <stdbool.h>
 
 struct dashboard;
 
-/* Takes what has happened, as much as one turn of the loop allows. */
+/* Consumes a bounded batch of events, and updates the lesson, speed, view and breakpoint. */
 void ingest_events(struct dashboard *d);
-/* Lets the second world follow the first; call it before each frame.  False: it has not caught up
- * yet. */
+/* Advances the comparison cluster to the main cluster's time.  Call it before each frame.  Returns
+ * false if it has not caught up yet. */
 bool ingest_comparison(struct dashboard *d);

@@ -1,8 +1,9 @@
-/* Records and replays what the reader of a lesson has done.
+/* Records and replays the user's input during a lesson.
  *
- * The time of an entry counts from when the player reached its line.  A simulated run then repeats
- * exactly.  A run on threads had slightly different timing, but each entry still meets the line
- * that it was meant for. */
+ * Entries are timed from when the scenario reached their line.  A simulated run then repeats
+ * exactly.  For a threaded run the timing differs slightly, but each entry still applies to the
+ * same line.
+ */
 #include "tui/model/journal.h"
 
 #include "core/base/text.h"
@@ -22,20 +23,20 @@ enum journal_kind { JOURNAL_KEY, JOURNAL_COMMAND, JOURNAL_CHECKPOINT };
 
 struct journal_entry {
     enum journal_kind kind;
-    int line;         /* the player's index */
-    int64_t delay_us; /* since the player reached that line */
+    int line;         /* index of the scenario line */
+    int64_t delay_us; /* since the scenario reached that line */
     int64_t t_us;     /* cluster time */
     struct short_text key;
     struct command command;
 };
 
-/* It outlives the run in which it was recorded. */
+/* Static, because it outlives the run that recorded it. */
 static struct {
     struct journal_entry entry[ENTRIES_MAX];
     int count; /* during a replay: how many have been applied */
     enum { RECORDING, REPLAY_REQUESTED, REPLAYING } mode;
     struct {
-        int count; /* of entries, including its own; 0: there is no checkpoint */
+        int count; /* entries up to and including the checkpoint; 0: no checkpoint */
         int lines;
         uint8_t nodes, selected;
         uint32_t speed_permille;
@@ -45,7 +46,7 @@ static struct {
 
 /* ---- recording -------------------------------------------------------------------------- */
 
-/* Appends the entry at the player's current position.  Returns false if the journal is full. */
+/* Appends an entry at the scenario's current line.  Returns false if the journal is full. */
 static bool append(const struct dashboard *d, struct journal_entry entry) {
     if (journal.count == ENTRIES_MAX)
         return false;

@@ -1,4 +1,4 @@
-/* Keeps the screen in step with the page of a lesson. */
+/* Keeps the screen in sync with the current lesson page. */
 #include "tui/model/lesson.h"
 
 #include "core/base/node.h"
@@ -24,9 +24,9 @@
 #include "tui/model/speed.h"
 #include "tui/model/compare_mode.h"
 
-/* ---- the screen that the lesson expects ------------------------------------------------- */
+/* ---- the expected view ---- */
 
-/* From now on the lesson expects this second world; NULL: one world. */
+/* Makes the lesson expect this comparison cluster, or none if it is NULL. */
 static void adopt_comparison(struct lesson *lesson, const struct comparison *second) {
     struct text label = text_init(lesson->view.label, sizeof lesson->view.label);
     lesson->view.has_comparison = second != NULL;
@@ -36,8 +36,8 @@ static void adopt_comparison(struct lesson *lesson, const struct comparison *sec
     comparison_label(second, COMPARISON_SECOND, &label);
 }
 
-/* Returns whether the second world, or its absence, differs from what the lesson expects.  In
- * real time it never does, because a second cluster could not be opened again. */
+/* Returns true if the comparison cluster differs from the expected one.  Always false for real-time
+ * subjects, whose comparison cluster cannot be reopened. */
 static bool comparison_differs(const struct dashboard *d) {
     struct text label = text_local(EVENT_TEXT_BYTES);
     if (d->session->header.subject->runs_in_real_time)
@@ -54,7 +54,7 @@ void lesson_drop_comparison(struct dashboard *d) {
         adopt_comparison(&d->lesson, NULL);
 }
 
-/* Does the page wait for something that cannot happen while the clock is paused? */
+/* Returns true if the page waits for something that cannot happen while the clock is paused. */
 static bool is_blocked(const struct dashboard *d, const struct runner_page *page) {
     const bool due_later = page->due_us != TIME_NEVER && page->due_us > d->present_us;
     return d->is_paused && !d->playhead->is_past && (page->awaits == PAGE_EVENT || due_later);
@@ -89,17 +89,15 @@ bool lesson_is_off_track(const struct dashboard *d) {
     return lesson_describe_off_track(d, &ignored);
 }
 
-/* Shows the screen that the lesson expects. */
 static void restore_view(struct dashboard *d) {
     struct lesson *lesson = &d->lesson;
     if (d->playhead->is_past && !lesson->view.is_past)
         playback_go_to_present(d);
     d->page_name = lesson->view.page_name;
-    /* Forget which step of the last incident the user had picked on the main page. */
     d->incident_cursor.is_selected = false;
     if (!comparison_differs(d))
         return;
-    /* If the expected world cannot be opened, the lesson makes do with what is there. */
+    /* If the expected comparison cluster cannot be opened, keep the current one. */
     if (!lesson->view.has_comparison)
         compare_mode_close(d);
     else if (!compare_mode_open(d, &lesson->view.comparison))
@@ -108,7 +106,7 @@ static void restore_view(struct dashboard *d) {
 
 /* Ends an experiment by restarting the lesson.  If possible, the new run replays the journal. */
 static void restart(struct dashboard *d) {
-    /* A restart keeps the second world, so that must first be as the lesson found it. */
+    /* A restart keeps the comparison cluster, so first restore the initial one. */
     d->lesson.view = d->lesson.initial_view;
     restore_view(d);
     if (!journal_can_replay(d)) {
@@ -127,8 +125,7 @@ static void restart(struct dashboard *d) {
 void lesson_resume(struct dashboard *d) {
     const bool restored = journal_end_replay(d);
     restore_view(d);
-    d->lesson.requested_nodes =
-        SET_EMPTY; /* so that a node which the page asks for is selected again */
+    d->lesson.requested_nodes = SET_EMPTY; /* so that the requested node is selected again */
     speed_apply(d);
     speed_set_paused(d, d->lesson.has_paused_clock || d->lesson.view.is_paused);
     if (restored)
@@ -155,15 +152,14 @@ void lesson_adopt_view(struct dashboard *d) {
     struct lesson *lesson = &d->lesson;
     lesson->view.page_name = d->page_name;
     lesson->view.is_past = d->playhead->is_past;
-    /* A pause that a page has made is not part of the look: hold_clock() ends that one. */
+    /* A pause made by a page is not part of the view; hold_clock() ends it. */
     lesson->view.is_paused = d->is_paused && !lesson->has_paused_clock;
     adopt_comparison(lesson, d->comparison);
 }
 
-/* ---- following the pages ---------------------------------------------------------------- */
+/* ---- page changes ---- */
 
-/* Pauses the clock for a page of the lesson (`holds`), or lets it run again if it was a page
- * that had paused it. */
+/* Pauses the clock for a lesson page, or resumes it if a page had paused it. */
 static void hold_clock(struct dashboard *d, bool should_pause) {
     if (should_pause ? !d->is_paused : d->lesson.has_paused_clock) {
         speed_set_paused(d, should_pause);
@@ -188,7 +184,7 @@ void lesson_before_action(struct dashboard *d, const struct command *commands, i
     }
 }
 
-/* Selects a node that the page asks the reader to act on, so that `r` revives the right one. */
+/* Selects a node that the page asks the user to act on, so that `r` revives the right one. */
 static void select_requested_node(struct dashboard *d) {
     struct command requested[STATEMENT_COMMANDS_MAX];
     struct node_set left = SET_EMPTY;
@@ -202,7 +198,7 @@ static void select_requested_node(struct dashboard *d) {
             left = set_with(left, node);
     }
 
-    /* Select only when the set has changed, so that the reader can still select another node. */
+    /* Select only when the set changes, so that the user can still select another node. */
     if (!set_is_empty(left) && !set_equal(left, d->lesson.requested_nodes))
         d->selected = set_first(left);
     d->lesson.requested_nodes = left;
@@ -227,8 +223,8 @@ void lesson_update(struct dashboard *d) {
         adopt_comparison(lesson, d->comparison);
         lesson->initial_view = lesson->view;
     } else if (lesson->page != &runner->lines[runner->page]) { /* a page was turned */
-        /* What a key has opened for the lesson stays for one more page.  Otherwise each page
-         * begins on the main view (HOME_PAGE_NAME), in the present. */
+        /* A view opened by a requested key stays for one more page.  Otherwise each page starts on
+         * the main page, in the present. */
         if (!lesson->is_handling_key &&
             (!text_equal(lesson->view.page_name, HOME_PAGE_NAME) || lesson->view.is_past)) {
             lesson->view.page_name = HOME_PAGE_NAME;
@@ -236,7 +232,7 @@ void lesson_update(struct dashboard *d) {
             restore_view(d);
         }
 
-        /* A pause that the reader made on the last page ends with it. */
+        /* A pause made by the user ends with the page. */
         if (d->is_paused && !lesson->view.is_paused && !lesson->has_paused_clock)
             speed_set_paused(d, false);
     }

@@ -30,15 +30,14 @@
 #include "tui/subject_tui.h"
 #include "tui/tui_options.h"
 
-/* The settings that say what the nodes run. */
+/* The settings that define what the nodes run. */
 #define SETTINGS_OF_NODES (SETTING_BIT(PROGRAM) | SETTINGS_PROGRAMS_ONLY | SETTINGS_CUSTOM_MASK)
 
 /* ---- settings --------------------------------------------------------------------------- */
 
-/* Returns the given settings with a hop that is slow enough to see messages travel.  Unless the
- * hop is set or a program runs, it tries 40 ms (20 ms for more than five nodes) and halves that
- * until the timers' inequalities hold.  The heartbeat is made the same under every quorum
- * policy. */
+/* Returns `given` with a hop slow enough to watch.  For the built-in election without an explicit
+ * hop, tries 40 ms (20 ms above five nodes) and halves it until the timer constraints hold.  The
+ * heartbeat is the same under every quorum policy. */
 static struct settings with_visible_hops(const struct settings *given,
                                          const struct scenario *scenario) {
     struct settings all, out = *given;
@@ -49,13 +48,13 @@ static struct settings with_visible_hops(const struct settings *given,
     if (settings_have(&all, SETTING_HOP) || !subject_select(&all)->has_known_rules)
         return out;
 
-    /* A larger ring gets shorter hops, since a round takes one for each node.  If no hop above 1
-     * ms will do, the settings stay as they were given. */
+    /* Larger rings get shorter hops, since a round takes one hop per node.  If no hop above 1 ms
+     * works, the settings are unchanged. */
     for (int64_t hop_us = (all.nodes <= 5 ? 40 : 20) * US_PER_MS; hop_us > US_PER_MS; hop_us /= 2) {
         struct timers timers = all.timers;
         timers.hop_us = hop_us;
-        /* The time allowed for a round of the ring is the shortest legal heartbeat.  It is longest
-         * with QUORUM_NONE, where all other nodes may be down; so that one suits every policy. */
+        /* The shortest legal heartbeat is the time allowed for one round.  That is longest with
+         * QUORUM_NONE, where all other nodes may be down, so it works for every policy. */
         if (!settings_have(&all, SETTING_HEARTBEAT))
             timers.heartbeat_us = timers_derive(all.nodes, QUORUM_NONE, &timers).ring_us;
 
@@ -72,21 +71,20 @@ static struct settings with_visible_hops(const struct settings *given,
     return out;
 }
 
-/* Adapts the settings that are kept from the last run to a scenario from the library.  Its own
- * seed and engine win.  The user's program plays it, unless it is written for other nodes.  A
- * built-in scenario (`builtin` is not NULL) gets the majority quorum that the course teaches. */
+/* Adapts the settings kept from the last run to an example scenario.  The scenario's seed and
+ * engine take precedence.  The user's program is kept unless the scenario needs other nodes.  A
+ * built-in scenario defaults to the majority quorum that the course teaches. */
 static void adapt_to_example(struct settings *settings, const struct scenario *scenario,
                              const struct builtin *builtin) {
     const struct settings *header = &scenario->header;
-    /* A stand-in for a run of the user's subject, with as many nodes as possible, so that only its
-     * kind can make a line unsuitable. */
+    /* A dummy header with the maximum number of nodes, so that only the subject can make a line
+     * unsupported. */
     struct trace_header run = { .subject = subject_select(settings), .elect.nodes = NODES_MAX };
     const struct subject_tui *tui = subject_tui_of(run.subject);
     if (tui->assume_setup != NULL)
         tui->assume_setup(&run);
 
-    /* Lessons, and scenarios that name a program or a second world, are written for their own
-     * nodes. */
+    /* Lessons, and scenarios that name a program or a comparison cluster, need their own nodes. */
     const bool has_own_nodes = builtin != NULL && (builtin - builtins < lesson_count() ||
                                                    settings_have(header, SETTING_PROGRAM) ||
                                                    scenario->comparison_line > 0);
@@ -115,14 +113,14 @@ const char *next_run_source(const struct next_run *self) {
     return self->command_line->source_count > 0 ? self->command_line->sources[0] : NULL;
 }
 
-/* Loads the chosen scenario, and makes the run's header and the settings of its second world.
- * Returns false if anything is wrong; self->wrong then says what. */
+/* Loads the chosen scenario, and builds the run's header and the comparison cluster's settings.  On
+ * an error, fills self->diagnostics and returns false. */
 static bool prepare(struct next_run *self) {
     struct diagnostics *diagnostics = &self->diagnostics;
     const char *source = next_run_source(self), *inline_text = self->command_line->scenario_text;
     const struct builtin *builtin = source != NULL ? builtin_find(source) : NULL;
     struct scenario *scenario = NULL;
-    /* A name from the library means the built-in scenario even if a file has that name. */
+    /* An example's name means the built-in scenario, even if a file has the same name. */
     if (builtin != NULL && self->is_from_examples)
         scenario = setup_load_builtin(source, diagnostics);
     else if (source != NULL)
@@ -137,15 +135,14 @@ static bool prepare(struct next_run *self) {
     if (source != NULL && scenario == NULL)
         return false;
 
-    /* A restart keeps the settings that were fitted when the scenario was opened. */
+    /* A restart keeps the settings that were adapted when the scenario was opened. */
     if (scenario != NULL && self->is_from_examples && !self->is_restart)
         adapt_to_example(&self->options.settings, scenario, builtin);
     const struct settings settings = with_visible_hops(&self->options.settings, scenario);
     if (!setup_header(&settings, scenario, source, &self->header, diagnostics))
         return false;
 
-    /* --at names a moment of the first run, and only the simulator comes to the same moment
-     * again. */
+    /* --at applies to the first run, and needs the simulator to reach that time reproducibly. */
     if (self->number == 1 && self->command_line->has_at) {
         self->header.engine = ENGINE_SIM;
         if (self->header.subject->runs_in_real_time ||
@@ -157,14 +154,14 @@ static bool prepare(struct next_run *self) {
     if (self->header.engine != ENGINE_SIM && sys_threads_unavailable_reason() != NULL)
         diagnostics_add(diagnostics, EXIT_USAGE, 0, 0, sys_threads_unavailable_reason());
 
-    /* A scenario may ask for a second world, unless the user has decided about that. */
+    /* A scenario may request a comparison cluster, unless the user has already decided. */
     if (scenario != NULL && scenario->comparison_line > 0 && !self->is_restart &&
         !self->has_comparison) {
         struct statement_error error;
         struct trace_header header;
         struct err_info comparison_error;
         self->has_comparison = comparison_parse(&self->comparison, scenario->comparison, &error);
-        /* Make the second world's header only to find mistakes now. */
+        /* Build the comparison cluster's header only to detect errors early. */
         struct settings overrides = self->comparison;
         if (diagnostics->exit == EXIT_PASS &&
             !comparison_make_header(&self->header, &overrides, &header, &comparison_error))
@@ -184,8 +181,7 @@ static void choose_name(struct next_run *self, const char *name) {
     self->options.source_count = 1;
 }
 
-/* Chooses the scenario `name` from the library.  Of the user's settings it keeps only the seed,
- * the engine and the program, if one was chosen. */
+/* Chooses the example scenario `name`.  Keeps only the user's seed, engine and program. */
 static void choose_example(struct next_run *self, const char *name) {
     struct settings kept = self->chosen;
     kept.specified &= SETTING_BIT(SEED) | SETTING_BIT(ENGINE) |
@@ -199,7 +195,7 @@ static void choose_example(struct next_run *self, const char *name) {
     choose_name(self, name);
 }
 
-/* Creates the folder of the nodes' logs for this run, and returns what log_folder_open() does. */
+/* Creates this run's folder for node logs.  Returns the result of log_folder_open(). */
 static enum err open_log_folder(struct next_run *self, struct err_info *info) {
     const struct log_folder logs = { self->options.keep, self->options.force };
     struct text name = text_local(NAME_BYTES + sizeof "-2147483647-logs");
@@ -239,8 +235,8 @@ int next_run_first(struct next_run *self, const struct tui_options *command_line
 
 /* ---- replacing the run ------------------------------------------------------------------ */
 
-/* Writes the name of an output with the run's number into `path`, and returns that: NAME-2.  NULL
- * stays NULL. */
+/* Writes `name` with the run's number appended (NAME-2) to `path`, and returns it.  Returns NULL if
+ * `name` is NULL. */
 static const char *number_output(const struct next_run *self, const char *name, struct text path) {
     if (name == NULL)
         return NULL;
@@ -249,9 +245,8 @@ static const char *number_output(const struct next_run *self, const char *name, 
     return path.data;
 }
 
-/* Tries everything about the chosen run that can fail, and only then ends the run that is shown
- * and returns true.  On a failure it restores d->next to *before, answers why, and returns
- * false. */
+/* Performs every step that can fail, and only then ends the current run.  On failure, restores
+ * d->next to *before, shows the error and returns false. */
 static bool start_run(struct dashboard *d, const struct next_run *before) {
     struct next_run *next = d->next;
     struct err_info error;
@@ -263,7 +258,7 @@ static bool start_run(struct dashboard *d, const struct next_run *before) {
     error = next->diagnostics.first;
     if (is_ok && subject_session_of(next->header.subject)->open_logs != NULL)
         is_ok = open_log_folder(next, &error) == ERR_NONE;
-    /* Open and close the trace's file now, only to learn whether it may be written. */
+    /* Open and close the trace file now to check that it is writable. */
     if (is_ok && next->options.trace != NULL) {
         FILE *file = output_open(tui_options_overwrite_policy(&next->options), next->trace,
                                  OUTPUT_TRACE, &error);
@@ -281,12 +276,11 @@ static bool start_run(struct dashboard *d, const struct next_run *before) {
     return status_message_error(d, "%s", error.text);
 }
 
-/* Returns whether this run may be replaced by another, and answers why if not.  It may not when
- * a trace is replayed, or under --readonly. */
+/* Returns true if the run may be replaced.  Shows an error for a recording or --readonly. */
 static bool may_replace_run(struct dashboard *d) {
     if (d->next->command_line->is_replay)
         return status_message_error(d, "this is a recording: ringleader SCENARIO");
-    /* Under --readonly, dashboard_may_act() words the refusal. */
+    /* With --readonly, dashboard_may_act() shows the error. */
     return !d->is_readonly || dashboard_may_act(d);
 }
 
@@ -300,7 +294,7 @@ bool next_run_open(struct dashboard *d, const char *name) {
 
 bool next_run_restart(struct dashboard *d, const struct settings *overrides) {
     struct next_run *next = d->next;
-    /* `played` keeps its scenario after that has ended, so ask whether one still plays. */
+    /* d->started keeps its scenario after it ends, so check that it is still running. */
     const bool is_running_scenario =
         d->started.scenario != NULL && dashboard_is_running_scenario(d);
     if (!may_replace_run(d))
@@ -315,7 +309,7 @@ bool next_run_restart(struct dashboard *d, const struct settings *overrides) {
     settings->seed = d->session->header.seed;
     settings->specified |= SETTING_BIT(SEED);
 
-    /* A subject's own settings do not apply to the built-in election or to the gallery. */
+    /* Subject-specific settings do not apply to the built-in election or the example programs. */
     if (changes_program && (!settings_have_command(overrides) ||
                             example_program_find(overrides->programs.command) != NULL))
         settings->specified &= ~SETTINGS_CUSTOM_MASK;
@@ -325,7 +319,7 @@ bool next_run_restart(struct dashboard *d, const struct settings *overrides) {
         settings->specified &=
             overrides->specified | settings_supported_by(subject_select(settings));
 
-    /* Scenarios that are opened from the library later run this program, too. */
+    /* Examples opened later also run this program. */
     if (changes_program) {
         next->chosen.programs = settings->programs;
         next->chosen.specified &= ~SETTINGS_OF_NODES;

@@ -14,10 +14,9 @@
 
 enum { NORMAL = 1000, DOUBLE_SPEED = 2000 }; /* permille of real time */
 
-/* Returns whether a pre-vote that `node` begins at begin_us is worth slowing down for.  It is
- * not while the nodes that it reaches have a leader, nor once the last disturbance is longer ago
- * than a recovery may take.  A hopeless one, without a quorum in reach, is shown only the first
- * time, until its message is lost. */
+/* Returns true if a pre-vote that `node` starts at begin_us is worth slowing down for.  It is not
+ * if the reachable nodes have a leader, or the last fault is older than the recovery bound.
+ * Without a reachable quorum, only the first attempt is shown, until its message is lost. */
 static bool is_worth_showing(const struct state *state, uint8_t node, int64_t begin_us,
                              int64_t now_us) {
     const struct timers *timers = &state->elect.timers;
@@ -59,8 +58,7 @@ static bool is_election(const struct state *state, int64_t now_us) {
         if (flight->message == MESSAGE_PRE_VOTE &&
             is_worth_showing(state, flight->origin, flight->sent_us, now_us))
             return true;
-        /* This heartbeat left (origin_sent_us) before its origin became the leader: it is the
-         * winning one. */
+        /* A heartbeat sent before its origin became leader is the one that won the election. */
         if (flight->message == MESSAGE_HEARTBEAT && origin->role == ROLE_LEADER &&
             flight->origin_sent_us < origin->changed_us)
             return true;
@@ -69,9 +67,9 @@ static bool is_election(const struct state *state, int64_t now_us) {
     return false;
 }
 
-/* Returns when the next follower will begin a pre-vote worth showing, judging by when its vote
- * ends; TIME_NEVER if none will.  One whose time came while it was paused or down does so at once.
- * One that has let its time pass by more than a hop has other reasons, and is left out. */
+/* Returns when the next follower will start a pre-vote worth showing, based on its vote expiry, or
+ * TIME_NEVER.  A follower whose timer expired while it was paused or down starts immediately.  One
+ * that is more than a hop overdue is ignored. */
 static int64_t next_pre_vote_us(const struct state *state, int64_t now_us) {
     int64_t next_us = TIME_NEVER;
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
@@ -89,13 +87,13 @@ static int64_t next_pre_vote_us(const struct state *state, int64_t now_us) {
     return next_us;
 }
 
-/* Returns the speed for nodes that are other programs, which do not reveal when an election is
- * due.  It is `slow` while a candidate's messages or a new leader's first ones are in flight,
- * WAITING_FACTOR times that while a node reaches no leader (but not for ever), and else normal. */
+/* Returns the speed for node programs, whose election timers are unknown: `slow` while a
+ * candidate's messages or a new leader's first messages are in flight, WAITING_FACTOR * slow for a
+ * limited time while a node reaches no leader, and otherwise normal. */
 static uint32_t speed_of_programs(const struct state *state, int64_t now_us, uint32_t slow) {
     enum { WAITING_FACTOR = 8, NO_LEADER_US = 3000000, UNREACHABLE_LEADER_US = 600000 };
-    /* Waiting is shown for NO_LEADER_US if nobody leads, and for UNREACHABLE_LEADER_US if only some
-     * nodes miss the leader. */
+    /* The limit is NO_LEADER_US if there is no leader, and UNREACHABLE_LEADER_US if only some nodes
+     * cannot reach it. */
     const struct availability now = state_availability(state, now_us);
     const int64_t until_us =
         time_plus(time_max(now.since_us, state->disturbed_us),
@@ -125,7 +123,7 @@ static uint32_t speed_of_programs(const struct state *state, int64_t now_us, uin
 struct pace pace_of(const struct state *state, int64_t now_us, bool may_speed_up,
                     int64_t shown_us) {
     const int64_t hop_us = state->elect.timers.hop_us;
-    /* The lowest speed is meant for the usual PACE_HOP_US, and falls if hops are to take longer. */
+    /* The minimum speed assumes PACE_HOP_US, and is lower for longer hops. */
     const int64_t slowest = (int64_t)SPEED_MIN_PERMILLE * PACE_HOP_US / shown_us;
     /* At this speed a hop takes shown_us; it is kept between the slowest and real time. */
     uint32_t slow = (uint32_t)time_min(time_max(hop_us * NORMAL / shown_us, slowest), NORMAL);
@@ -144,8 +142,8 @@ struct pace pace_of(const struct state *state, int64_t now_us, bool may_speed_up
     if (pace.change_us <= now_us)
         return pace;
 
-    /* The wait is measured from the last event (state->now_us) rather than from now_us, so that
-     * a long one stays long up to its end. */
+    /* Measure the wait from the last event rather than from now_us, so that a long wait stays fast
+     * until it ends. */
     bool idle = may_speed_up && next_us != TIME_NEVER &&
                 pace.change_us - state->now_us >= PACE_WAIT_US &&
                 set_is_empty(state_leaders(state, now_us));

@@ -1,8 +1,9 @@
-/* Faults that are aimed at the leader, and wait until there is one.
+/* Queues faults that target the leader.
  *
- * A key such as K must not be lost because an election is still under way.  But it must not strike
- * by surprise either.  So the message line tells what waits, Esc cancels it, and it is dropped when
- * the user turns to the past or a lesson, or when no leader comes. */
+ * A key such as K must not be lost during an election, but must not fire unexpectedly later either.
+ * So the message line shows the queue, Esc cancels it, and it is dropped when the user switches to
+ * the past or a lesson, or when no leader is elected.
+ */
 #include "tui/model/pending.h"
 
 #include <string.h>
@@ -21,7 +22,7 @@
 #include "tui/subject_tui.h"
 
 enum {
-    SHOWN_US = 600000,     /* real time for which a new leader can be seen before it is hit */
+    SHOWN_US = 600000,     /* real time for which a new leader is shown before the fault hits */
     LEADER_TIMEOUT_S = 90, /* cluster time; a failover in real time may take a minute */
 };
 
@@ -31,7 +32,7 @@ static uint8_t ready_leader(const struct dashboard *d) {
     return state_is_ready(state) ? targets_leader(d) : NODE_NONE;
 }
 
-/* Can a leader still be elected if nothing is repaired?  If the quorum is unknown, one running
+/* Returns true if a leader can be elected without a repair.  With an unknown quorum, one running
  * node may be enough. */
 static bool can_elect_leader(const struct dashboard *d) {
     const struct state *state = d->view->state;
@@ -49,7 +50,7 @@ static bool can_elect_leader(const struct dashboard *d) {
     return state_is_quorum(state, state_connected(state)) || state_quorum_is_pending(state);
 }
 
-/* Does the screen show the present of a cluster on which the user acts freely? */
+/* Returns true if the present is shown, outside a lesson, and the user may act. */
 static bool is_interactive(const struct dashboard *d) {
     return !d->playhead->is_past && !dashboard_shows_lesson(d) &&
            dashboard_readonly_reason(d) == NULL;
@@ -64,7 +65,6 @@ bool pending_would_wait(const struct dashboard *d) {
     return can_elect_leader(d);
 }
 
-/* Begins the wait of the first fault. */
 static void begin_wait(struct dashboard *d) {
     d->pending.since_us = d->present_us;
     d->pending.seen_us = TIME_NEVER;
@@ -92,7 +92,7 @@ bool pending_cancel(struct dashboard *d) {
     return true;
 }
 
-/* Takes the first fault off the list, and applies it to `leader`. */
+/* Dequeues the first fault and injects it into `leader`. */
 static void inject_first(struct dashboard *d, uint8_t leader) {
     struct pending *self = &d->pending;
     const enum pending_fault fault = self->fault[0];

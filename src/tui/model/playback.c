@@ -1,4 +1,4 @@
-/* Moves the screen to a moment of the past, plays on from there, and returns to the present. */
+/* Playback of the history. */
 #include "tui/model/playback.h"
 
 #include "core/base/time.h"
@@ -24,11 +24,11 @@ void playback_go_to_present(struct dashboard *d) {
         playback_seek(d, d->playhead->last_us);
 }
 
-/* A longer turn of the loop means that the process was suspended. */
+/* A longer gap between iterations means that the process was suspended. */
 enum { PLAYBACK_STEP_MAX_US = 250000 };
 
-/* Moves the playhead on by `us` of cluster time.  At the newest event it returns to the present;
- * in a trace it stops there, unless more is still being read. */
+/* Advances the playhead by `us` of cluster time.  At the newest event, a live run returns to the
+ * present; a trace stops unless it is still loading. */
 static void advance_playhead(struct dashboard *d, int64_t us) {
     struct playhead *head = d->playhead;
     const int64_t to_us = head->t_us + us;
@@ -47,7 +47,8 @@ void playback_advance(struct dashboard *d) {
         const uint32_t permille = speed_now(d);
         const int64_t fine_us =
             d->breakpoint.is_armed ? 0 : d->view->header.elect.timers.hop_us / 4;
-        /* step_us is real time: what a step of at least 1 ms of the cluster takes at this speed. */
+        /* step_us is the real time for one step, of at least 1 ms of cluster time, at this
+         * speed. */
         int64_t step_us = real_us;
         if (d->breakpoint.is_armed || d->playback_speed_permille == 0)
             step_us = time_min(real_us, time_max(fine_us, US_PER_MS) * 1000 / permille);
@@ -60,7 +61,8 @@ void playback_advance(struct dashboard *d) {
         if (!breakpoint_is_hit(&d->breakpoint, d->view->state, d->now_us))
             continue;
 
-        /* The step may have gone too far.  Going back also stops the playing, and so this loop. */
+        /* The step may have overshot.  Seeking back also stops the playback, which ends this
+         * loop. */
         playback_seek(d, d->breakpoint.true_us);
         breakpoint_report_hit(d);
     }

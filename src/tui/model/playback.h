@@ -1,14 +1,15 @@
-/* Moves the screen to a moment of the past, plays on from there, and returns to the present. */
+/* Playback of the history: seeking, playing and returning to the present. */
 #pragma once
 
 #include <stdint.h>
 
 struct dashboard;
 
-/* Holds the past at this time, or as near to it as the history reaches. */
+/* Stops the playback and seeks to t_us, or to the nearest time in the history. */
 void playback_seek(struct dashboard *d, int64_t t_us);
-/* Returns to the present; in a recording, goes to its end.  In the present it refuses. */
+/* Returns to the present, or to the end of a recording.  Shows an error if already at the
+ * present. */
 void playback_go_to_present(struct dashboard *d);
 
-/* Moves the playhead by the real time that has passed, if it plays. */
+/* Advances the playhead by the elapsed real time, if it is playing. */
 void playback_advance(struct dashboard *d);

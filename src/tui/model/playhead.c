@@ -54,13 +54,13 @@ static enum mark mark_of(const struct event *event) {
     }
 }
 
-/* The first bin that does not begin before t_us. */
+/* Returns the first bin that starts at or after t_us. */
 static int64_t bin_from(const struct marks *self, int64_t t_us) {
     return t_us <= 0 ? 0 : time_min((t_us - 1) / self->bin_us + 1, MARKS_BINS);
 }
 
 enum mark playhead_find_mark(const struct marks *self, int64_t from_us, int64_t to_us) {
-    unsigned found = 1u << MARK_COUNT; /* this bit ends the search below */
+    unsigned found = 1u << MARK_COUNT; /* sentinel for the search below */
     const int64_t end = bin_from(self, to_us);
     for (int64_t bin = bin_from(self, from_us); bin < end; bin++)
         found |= self->kinds[bin];
@@ -130,7 +130,6 @@ void playhead_add(struct playhead *self, const struct event *event) {
     history_add(&self->history, event);
     self->last_us = event->t_us;
 
-    /* If the history has dropped the moment that is shown, go to the oldest that is left. */
     if (self->is_past && self->event_count < self->history.first)
         playhead_seek(self, 0);
 
@@ -149,7 +148,7 @@ void playhead_marks_until(const struct playhead *self, int64_t now_us, struct ma
 }
 
 static void on_event(struct event_sink *sink, const struct event *event) {
-    playhead_add((struct playhead *)sink, event); /* its first member */
+    playhead_add((struct playhead *)sink, event); /* the sink is the first member */
 }
 
 void playhead_subscribe(struct playhead *self, struct session *session) {
@@ -186,13 +185,13 @@ void playhead_seek_mark(struct playhead *self, int64_t from_us, int64_t to_us) {
     }
 }
 
-/* Returns whether a jump from mark to mark stops at this event.  A stop or a pause is skipped,
- * because the command that caused it is a mark, too. */
+/* Returns true if a jump by marks stops at this event.  Stops and pauses are skipped, because the
+ * command that caused them is also a mark. */
 static bool is_target(const struct event *event) {
     return mark_of(event) != MARK_COUNT && event->kind != EVENT_STOP && event->kind != EVENT_PAUSE;
 }
 
-/* Is `next` shown together with the event before it?  A new leader comes with its lease. */
+/* Returns true if `next` is shown together with `event`: a new leader and its lease. */
 static bool belongs_to(const struct event *next, const struct event *event) {
     return event->kind == EVENT_ROLE && event->role == ROLE_LEADER && next->kind == EVENT_LEASE &&
            next->node == event->node && next->t_us == event->t_us;
@@ -204,7 +203,7 @@ bool playhead_jump(struct playhead *self, enum jump to, bool forward, int64_t pr
     struct event event, next;
 
     size_t at = self->is_past ? self->event_count : history_count_until(history, present_us);
-    /* If the last jump still stands, it may have shown two events: go before the first one. */
+    /* The last jump may have covered two events, so go back to before the first. */
     if (!forward && at > history->first) /* skip the event that is shown */
         at = self->is_past && self->event_count == self->mark_end ? self->mark : at - 1;
 
@@ -228,13 +227,13 @@ bool playhead_jump(struct playhead *self, enum jump to, bool forward, int64_t pr
     return true;
 }
 
-/* Returns the number of the first event of the step that event `at` belongs to.  A step is what
- * one node does in one instant; it begins with a command, a delivery, or the node's first event.
- * The acknowledgement of a hop neither begins nor interrupts a step. */
+/* Returns the first event of the step that contains event `at`.  A step is what one node does at
+ * one instant; it starts with a command, a delivery, or the node's first event.  Hop
+ * acknowledgements neither start nor end a step. */
 static size_t start_of_step(const struct history *history, size_t at) {
     struct event event, last;
     history_get(history, at, &last);
-    /* Each turn begins with `event` being number `at`, and then loads the one before it. */
+    /* Each iteration starts with event `at` in `event`, then loads the previous one. */
     for (event = last; at > history->first; at--) {
         if (event.kind == EVENT_COMMAND)
             break;
@@ -263,8 +262,8 @@ bool playhead_before_violation(struct playhead *self) {
     history_get(history, at, &event);
     const bool livelock = self->header->engine == ENGINE_CHECK && event.kind == EVENT_VIOLATION &&
                           property_is_liveness((enum property)event.property);
-    /* Go back to the last event that is no verdict.  Give up on reaching the oldest event,
-     * because no earlier moment could be shown. */
+    /* Go back to the last event that is not a verdict.  Fail at the oldest event, since nothing
+     * earlier can be shown. */
     do { /* verdicts come after their cause */
         if (at-- <= history->first + 1)
             return false;
@@ -273,7 +272,8 @@ bool playhead_before_violation(struct playhead *self) {
 
     if (!livelock)
         at = start_of_step(history, at);
-    for (size_t i = at; livelock && i-- > history->first;) { /* a note marks where it begins */
+    /* A note marks the start of the cycle. */
+    for (size_t i = at; livelock && i-- > history->first;) {
         history_get(history, i, &event);
         if (event.kind != EVENT_COMMAND || event.command.kind != COMMAND_NOTE)
             continue;

@@ -1,6 +1,4 @@
-/* Which built-in scenarios the user has played to their last page.
- *
- * The file has one name on each line. */
+/* Reads and writes the progress file, which has one scenario name per line. */
 #include "tui/model/progress.h"
 
 #include <errno.h>
@@ -27,8 +25,8 @@ enum { SCENARIOS_MAX = 96 };
 static struct xdg_file progress;
 static bool done[SCENARIOS_MAX]; /* by index in builtins */
 
-/* Reads the file, and marks the scenarios in it as done.  Adds all other lines to *others,
- * unless that is NULL.  Returns NULL, or why the file cannot be read. */
+/* Reads the file and marks its scenarios as done.  Appends all other lines to *others unless it is
+ * NULL.  Returns NULL or an error message. */
 static const char *read_progress(struct text *others) {
     const char *error = xdg_file_read(&progress);
     for (const char *at = progress.bytes; at < progress.end;) {
@@ -78,8 +76,8 @@ const char *progress_lesson_to_begin(void) {
     return builtins[lesson < 0 ? 0 : lesson].name;
 }
 
-/* Writes the text to the file at `path`; `flags` is O_APPEND or O_EXCL.  It creates the folders on
- * the way, private as XDG asks.  Returns NULL, or why it failed. */
+/* Writes `text` to `path`; `flags` is O_APPEND or O_EXCL.  Creates missing folders with mode 0700,
+ * as XDG requires.  Returns NULL or an error message. */
 static const char *write_progress(const char *path, int flags, const struct text *text) {
     output_make_parents(path, 0700);
 
@@ -87,13 +85,13 @@ static const char *write_progress(const char *path, int flags, const struct text
     if (fd < 0)
         return strerror(errno);
 
-    errno = ENOSPC; /* what a short write means */
+    errno = ENOSPC; /* reported for a short write */
     const bool is_complete = write(fd, text->data, text->length) == (ssize_t)text->length;
     return close(fd) == 0 && is_complete ? NULL : strerror(errno);
 }
 
 void progress_add(const struct builtin *scenario) {
-    /* The name is appended, because another dashboard may be writing the file as well. */
+    /* Append, because another dashboard may also be writing the file. */
     if (progress_has(scenario))
         return;
 
@@ -103,7 +101,7 @@ void progress_add(const struct builtin *scenario) {
 
     /* The name, and a line break on each side. */
     struct text line = text_local(NAME_BYTES + 2);
-    /* A file that was edited by hand may lack its last line break. */
+    /* A hand-edited file may not end with a newline. */
     if (progress.end > progress.bytes && progress.end[-1] != '\n')
         text_add(&line, "\n");
     text_addf(&line, "%s\n", scenario->name);
@@ -111,13 +109,13 @@ void progress_add(const struct builtin *scenario) {
 }
 
 void progress_reset(struct dashboard *d) {
-    /* Two more bytes for a last line break that the file lacks, and for the terminator. */
+    /* Two extra bytes for a missing final newline and the terminator. */
     char bytes[XDG_FILE_BYTES_MAX + 2];
     struct text kept = text_init(bytes, sizeof bytes);
     const char *error = read_progress(&kept);
     memset(done, 0, sizeof done);
 
-    /* If lines were left out, replace the file in one step, so that a failure loses no line. */
+    /* If lines were removed, replace the file atomically. */
     if (progress.bytes + kept.length < progress.end) {
         /* The temporary name is the path, a dot and the time in seconds. */
         char temp_path[PATH_MAX + 24];

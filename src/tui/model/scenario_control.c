@@ -1,4 +1,4 @@
-/* The library of scenarios, and playing one of them on the running ring. */
+/* Starts and stops a scenario on the running cluster. */
 #include "tui/model/scenario_control.h"
 
 #include <stdlib.h>
@@ -19,7 +19,7 @@ const char *scenario_control_builtin_name(int i) {
 }
 
 bool scenario_control_check_name(struct dashboard *d, const char *name) {
-    /* "-" names nothing here, because stdin is the keyboard. */
+    /* "-" is not allowed, because stdin is the keyboard. */
     if (*name != '\0' && !text_equal(name, "-"))
         return true;
     return status_message_error(d, "expected the name of a scenario (L lists them), or a file");
@@ -41,7 +41,7 @@ bool scenario_control_start(struct dashboard *d, const char *name) {
     text_copy(d->started.name, sizeof d->started.name, name);
     status_message_info(d, "%s begins; Esc ends it", scenario->header.name);
     d->status_is_echo = true;
-    ingest_events(d); /* the next key must find its first page */
+    ingest_events(d); /* reach the first page before the next key */
     return true;
 }
 

@@ -1,15 +1,16 @@
-/* The library of scenarios, and playing one of them on the running ring. */
+/* Starts and stops a scenario on the running cluster. */
 #pragma once
 
 #include <stdbool.h>
 
 struct dashboard;
 
-/* The i-th built-in scenario; NULL: no more. */
+/* Returns the name of built-in scenario `i`, or NULL past the last. */
 const char *scenario_control_builtin_name(int i);
-/* Could this be the name of a scenario or of its file?  If not, the answer says so. */
+/* Returns true if `name` could be a scenario or a file; otherwise shows an error. */
 bool scenario_control_check_name(struct dashboard *d, const char *name);
-/* Plays a scenario on the ring as it is.  False: the answer says why not. */
+/* Starts a scenario on the cluster in its current state.  Shows an error and returns false on
+ * failure. */
 bool scenario_control_start(struct dashboard *d, const char *name);
-/* Stops the scenario that plays; what it did stays. */
+/* Stops the running scenario without undoing its effects. */
 void scenario_control_stop(struct dashboard *d);

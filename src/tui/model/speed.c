@@ -24,16 +24,15 @@ static bool runs_in_real_time(const struct dashboard *d) {
     return d->session->header.subject->runs_in_real_time;
 }
 
-/* The highest speed that the page of a lesson allows. */
+/* Returns the highest speed that the lesson page allows. */
 static uint32_t lesson_permille(const struct dashboard *d) {
     const int slower = d->session->runner.this_page.slow_factor;
     return slower > 0 && dashboard_shows_lesson(d) ? 1000 / (uint32_t)slower : SPEED_MAX_PERMILLE;
 }
 
-/* Returns the real time that a hop of an election is to take.  It is long in a
- * scenario and in the past.  Otherwise a round takes at most PACE_ROUND_US however many nodes there
- * are, and the user is hardly kept waiting for the first leader, or for one that a key is aimed at.
- */
+/* Returns the real time that one election hop should take.  Hops are slow in a scenario and in the
+ * past.  Otherwise a round takes at most PACE_ROUND_US, and less while the user waits for the first
+ * leader or for one that a queued fault targets. */
 static int64_t shown_hop_us(const struct dashboard *d, const struct state *state) {
     if (lesson_permille(d) < 1000)
         return PACE_SLOW_HOP_US;
@@ -45,16 +44,13 @@ static int64_t shown_hop_us(const struct dashboard *d, const struct state *state
                     (is_awaited ? PACE_QUICK_ROUND_US : PACE_ROUND_US) / state->elect.nodes);
 }
 
-/* Returns the automatic speed for this state.  `may_speed_up` allows double speed while nothing
- * happens. */
 static struct pace automatic_pace(const struct dashboard *d, const struct state *state,
                                   int64_t now_us, bool may_speed_up) {
     return pace_of(state, now_us, may_speed_up, shown_hop_us(d, state));
 }
 
-/* Returns the speed at which the cluster's clock should run: real time if the subject needs it,
- * else the speed that the user has set, else the automatic one, as far as the lesson allows it.
- * Nodes with clocks of their own get no automatic speed. */
+/* Returns the desired clock speed: real time if the subject needs it, else the user's setting, else
+ * the automatic speed capped by the lesson.  Nodes with their own clocks get no automatic speed. */
 static struct pace desired_pace(const struct dashboard *d) {
     struct pace pace = { 1000, TIME_NEVER, 1000 };
     if (runs_in_real_time(d))
@@ -62,12 +58,12 @@ static struct pace desired_pace(const struct dashboard *d) {
     if (d->speed_permille != 0)
         return (struct pace){ d->speed_permille, TIME_NEVER, d->speed_permille };
 
-    /* Only the simulator may hurry: with threads, the machine's own delays would double, too. */
+    /* Only the simulator may speed up: with threads, scheduling delays would double too. */
     const bool simulated = d->session->header.engine == ENGINE_SIM;
     const bool adapts = !d->session->engine.has_own_clocks;
     if (adapts)
         pace = automatic_pace(d, dashboard_present(d)->state, d->present_us, simulated);
-    if (adapts && d->comparison != NULL) { /* of two worlds the slower one counts */
+    if (adapts && d->comparison != NULL) { /* use the slower of the two clusters */
         const struct state *state = history_newest(&d->comparison->history)->state;
         const struct pace other = automatic_pace(d, state, d->present_us, simulated);
         if (other.permille < pace.permille ||
@@ -94,14 +90,14 @@ void speed_update(struct dashboard *d) {
     /* Setting the speed wakes every node's thread, so a planned change that has moved to a later
      * time is corrected only when it is near. */
     struct pace *current = &d->pace;
-    /* The engine has made the planned change by itself. */
+    /* The engine has already applied the planned change. */
     if (current->change_us <= d->present_us)
         *current = (struct pace){ current->next_permille, TIME_NEVER, current->next_permille };
     const struct pace pace = desired_pace(d);
     const bool soon =
         current->change_us != TIME_NEVER && current->change_us - d->present_us < SOON_US;
     d->needs_redraw |= pace.permille != current->permille;
-    /* Apply another speed now, an earlier change, or a change that has moved and is near. */
+    /* Apply a new speed, an earlier change, or a postponed change that is now near. */
     if (pace.permille != current->permille || pace.change_us < current->change_us ||
         (soon && pace.change_us != current->change_us))
         speed_apply(d);
@@ -109,9 +105,8 @@ void speed_update(struct dashboard *d) {
 
 void speed_set(struct dashboard *d, uint32_t permille) {
     if (!d->playhead->is_past && !dashboard_may_act(d))
-        return; /* even --readonly may play the past */
-    /* A run in real time allows only a fixed speed for its past: its clock cannot be changed, and
-     * it gets no automatic speed. */
+        return; /* playback is allowed even with --readonly */
+    /* A real-time run allows only a fixed playback speed. */
     if (runs_in_real_time(d) && (permille == 0 || !d->playhead->is_past)) {
         status_message_error(d,
                              "this cluster runs in real time; its past plays at any fixed speed");
@@ -153,7 +148,7 @@ void speed_describe(const struct dashboard *d, struct text *out) {
 void speed_set_paused(struct dashboard *d, bool paused) {
     d->is_paused = paused;
     engine_pause(&d->session->engine, paused);
-    /* This includes a second real cluster that runs on while it is hidden. */
+    /* Includes a hidden real comparison cluster. */
     if (compare_mode_cluster(d) != NULL)
         engine_pause(&compare_mode_cluster(d)->session.engine, paused);
 }
@@ -162,12 +157,12 @@ int64_t speed_step_us(const struct dashboard *d) {
     const struct state *state = d->view->state;
     const int64_t hop_us = state->elect.timers.hop_us;
     const struct pace pace = automatic_pace(d, state, d->now_us, true);
-    /* The pace hurries only in a long wait without a leader, which ends at change_us. */
+    /* The pace exceeds real time only in a long leaderless wait, which ends at change_us. */
     if (pace.permille > 1000)
         return time_max(hop_us, time_minus(pace.change_us, d->now_us));
 
     const uint8_t leader = state_leader(state, d->now_us);
-    /* Heartbeats can be foreseen only in the built-in election (has_known_rules). */
+    /* Heartbeats are predictable only in the built-in election. */
     if (!d->lesson.has_paused_clock || !state->subject->has_known_rules || leader == NODE_NONE)
         return hop_us;
 
@@ -180,7 +175,7 @@ int64_t speed_step_us(const struct dashboard *d) {
             return hop_us;
     }
 
-    /* The time of the leader's last heartbeat, plus the interval between two. */
+    /* The time of the next heartbeat. */
     const int64_t heartbeat_us =
         state->node[leader].heartbeat_us + state->elect.timers.heartbeat_us;
     return time_max(hop_us, heartbeat_us + hop_us / 2 - d->now_us);

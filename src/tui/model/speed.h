@@ -9,20 +9,21 @@
 
 struct dashboard;
 
-/* Sets the speed of the clock, or in the past that of the playback; 0: automatic.  A refusal goes
- * into the answer. */
+/* Sets the clock speed, or the playback speed in the past; 0 means automatic.  Shows an error if
+ * that is not allowed. */
 void speed_set(struct dashboard *d, uint32_t permille);
-/* The speed at which the time on the screen passes while it is not stopped. */
+/* Returns the speed at which the displayed time advances when it is not stopped. */
 uint32_t speed_now(const struct dashboard *d);
-/* Appends the current speed, such as "slow 0.1×", rounded down to hundredths if it has any. */
+/* Appends the current speed, such as "slow 0.1×", rounded down to hundredths if it is at least
+ * 0.01. */
 void speed_describe(const struct dashboard *d, struct text *out);
-/* Gives the engine the speed that is wanted now. */
+/* Sends the desired speed to the engine. */
 void speed_apply(struct dashboard *d);
-/* Gives the engine the speed that is wanted now, but only if that has changed. */
+/* Sends the desired speed to the engine if it has changed. */
 void speed_update(struct dashboard *d);
-/* Stops or starts the clocks of both worlds. */
+/* Stops or starts the clocks of both clusters. */
 void speed_set_paused(struct dashboard *d, bool paused);
-/* The cluster time that one step of the paused clock lets pass.  That is one hop, unless nothing
- * would be seen in it: without a leader a step ends shortly before the next pre-vote, and in a
- * lesson that holds the clock it ends half a hop after the next heartbeat. */
+/* Returns the cluster time that one step advances the paused clock.  That is normally one hop.
+ * Idle time is skipped: without a leader, to just before the next pre-vote; in a lesson that paused
+ * the clock, to half a hop after the next heartbeat. */
 int64_t speed_step_us(const struct dashboard *d);

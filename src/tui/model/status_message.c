@@ -1,4 +1,4 @@
-/* The line in which the dashboard answers the user. */
+/* Sets and clears the status message. */
 #include "tui/model/status_message.h"
 
 #include <stdarg.h>

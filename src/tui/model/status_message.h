@@ -1,5 +1,4 @@
-/* The answer: the line in which the dashboard tells the user what a key did, or why it did
- * nothing. */
+/* The status message: the line that shows the result of the last key or command. */
 #pragma once
 
 #include <stdbool.h>
@@ -9,19 +8,18 @@
 
 struct dashboard;
 
-/* Answers what was done, formatted as by text_addf(). */
+/* Shows a message, formatted as by text_addf(). */
 void status_message_info(struct dashboard *d, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
-/* Answers why something was not done, formatted as by text_addf().  Returns false. */
+/* Shows an error, formatted as by text_addf().  Always returns false. */
 bool status_message_error(struct dashboard *d, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
-/* Clears the answer and returns it for the caller to fill. */
+/* Clears the status message and returns its buffer for the caller to fill. */
 struct text status_message_begin(struct dashboard *d);
 
-/* Takes the answer off the screen. */
 void status_message_clear(struct dashboard *d);
-/* Refuses with `message`, which say that there is nothing earlier, or says that what was earlier is
- * forgotten.  Returns false. */
+/* Shows the error `message`, or a note that earlier events were dropped from the history.  Always
+ * returns false. */
 bool status_message_no_earlier(struct dashboard *d, const char *message);
-/* Answers if the playhead could not go to t_us because that is forgotten. */
+/* Shows a message if the playhead could not reach t_us because the history has dropped it. */
 void status_message_if_dropped(struct dashboard *d, int64_t t_us);

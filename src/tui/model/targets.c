@@ -1,4 +1,4 @@
-/* The nodes that a key is meant for, where the user has not named them. */
+/* Chooses the default target nodes of the fault and repair keys. */
 #include "tui/model/targets.h"
 
 #include "core/base/node.h"
@@ -13,8 +13,8 @@
 #include "tui/model/dashboard.h"
 #include "tui/subject_tui.h"
 
-/* Returns the row of the last command up to the moment shown that killed, shut down or revived the
- * node, or -1 if there is none. */
+/* Returns the row of the last command up to the displayed time that killed, shut down or revived
+ * the node, or -1. */
 static int last_lifecycle_command(const struct dashboard *d, uint8_t node) {
     const struct command_log *log = d->command_log;
     for (int i = log->count - 1; i >= 0; i--) {
@@ -45,7 +45,7 @@ static int64_t down_since_us(const struct dashboard *d, uint8_t node, int row) {
     if (set_has(d->view->state->partly_down, node))
         return row >= 0 ? log->row[row].t_us : 0;
 
-    /* A log that is `cut` may lack the revive that followed. */
+    /* A truncated log may be missing a later revive. */
     if (row >= 0 && !log->is_truncated && log->row[row].command.kind == COMMAND_SHUTDOWN)
         return log->row[row].t_us;
 
@@ -65,7 +65,7 @@ uint8_t targets_revive(const struct dashboard *d) {
         if (node == d->selected)
             return node;
 
-        /* Nodes that were killed while the clock was stopped differ only in their rows. */
+        /* Break ties by row, for nodes killed while the clock was stopped. */
         if (since_us > last_us || (since_us == last_us && row > last_row)) {
             last = node;
             last_us = since_us;
@@ -100,8 +100,7 @@ struct node_set targets_minority(const struct dashboard *d) {
     const struct node_set live = state_live(state);
     struct node_set side = set_of(first);
 
-    /* Add them in the order of the ring, while the live rest is still a quorum.  Coming back to
-     * `first` ends the walk. */
+    /* Add them in ring order while the remaining live nodes are still a quorum. */
     for (uint8_t node = elect->next[first]; node != first; node = elect->next[node]) {
         if (!set_has(minority, node))
             continue;

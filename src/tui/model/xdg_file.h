@@ -1,4 +1,4 @@
-/* A small file in one of the user's XDG folders, read as a whole. */
+/* Reads a small file from one of the user's XDG folders. */
 #include <limits.h>
 
 #pragma once
@@ -6,15 +6,15 @@
 enum { XDG_FILE_BYTES_MAX = 1 << 16 };
 
 struct xdg_file {
-    char path[PATH_MAX]; /* "": there is none */
+    char path[PATH_MAX]; /* "" if there is none */
     char bytes[XDG_FILE_BYTES_MAX];
     const char *end;
 };
 
-/* Sets the path to ringleader/`name` in the XDG folder of the environment's `variable`, which by
- * default is `fallback` at home.  The path is "" if neither is absolute, or it is too long. */
+/* Sets the path to ringleader/`name` under the environment variable `variable`, or else under $HOME
+ * followed by `fallback`.  The path is "" if neither variable is absolute, or it is too long. */
 void xdg_file_find(struct xdg_file *self, const char *variable, const char *fallback,
                    const char *name);
-/* Returns NULL, or why the file cannot be read.  A missing file is empty, and a pipe does not
- * block. */
+/* Reads the whole file.  Returns NULL or an error message.  A missing file counts as empty, and a
+ * pipe does not block. */
 const char *xdg_file_read(struct xdg_file *self);

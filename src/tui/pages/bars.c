@@ -66,7 +66,7 @@ void bars_draw(const struct scene *scene, struct rect rect) {
         row++;
     }
 
-    /* In a list, each node's row has its bar. */
+    /* In list layout, the nodes' bars are drawn in their rows instead. */
     for (uint8_t node = scene->layout.fits ? 0 : BAR_EXTRA; node < BARS_MAX && row < rect.rows;
          node++) {
         if (node == BAR_EXTRA ? bars->extra_name == NULL : !set_has(bars->nodes, node))

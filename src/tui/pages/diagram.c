@@ -1,8 +1,8 @@
-/* Collects from the history of events what the space-time diagram shows in one window of time.
+/* Builds the space-time diagram for one time window.
  *
- * Time runs downwards, row_us a row.  Each node has a vertical lane.  An arrow is a message from
- * one lane to another; a mark is any other event that is drawn.  Acknowledgements of hops and
- * routine packets are left out unless `shows_acks` is set. */
+ * Time runs downwards, row_us per row, and each node has a vertical lane.  An arrow is a message
+ * between lanes; a mark is any other drawn event.
+ */
 #include "tui/pages/diagram.h"
 
 #include "core/base/node.h"
@@ -19,7 +19,7 @@
 #include "tui/subject_tui.h"
 
 enum {
-    SCAN_MAX = 20000, /* events that one search looks at */
+    SCAN_MAX = 20000, /* maximum events examined by one search */
     BELOW_MAX = 2000, /* events below the window that are searched for arrivals */
 };
 
@@ -40,7 +40,8 @@ static void end_arrow(struct diagram *self, const struct event *event) {
     if (event->kind == EVENT_DELIVER) {
         arrow->end_us = event->t_us;
         arrow->outcome = ARROW_ARRIVED;
-    } else if (arrow->outcome != ARROW_LOST) { /* a second DROP only says that its sender gave up */
+        /* A second DROP only means that the sender gave up. */
+    } else if (arrow->outcome != ARROW_LOST) {
         /* A message that was delivered and then discarded keeps the time of its arrival. */
         if (arrow->outcome != ARROW_ARRIVED)
             arrow->end_us = event->t_us;
@@ -59,15 +60,14 @@ static void add_arrow(struct diagram *self, struct state_message sent) {
         self->arrow[self->arrow_count++] = (struct arrow){ .sent = sent };
 }
 
-/* Is the event drawn as a line across all lanes?  That holds for injected faults and other
- * commands, for violations and for failed expectations. */
+/* Returns true if the event is drawn across all lanes: a command, a violation or a failed
+ * expectation. */
 static bool spans_all_lanes(const struct event *event) {
     return event->kind == EVENT_COMMAND || event->kind == EVENT_VIOLATION ||
            (event->kind == EVENT_EXPECT && !event->met);
 }
 
-/* Adds a mark for event `number`, if it is of a kind that is drawn.  `state` is the cluster just
- * before it.  Where marks share a cell the heaviest glyph wins; one of weight 0 is not drawn. */
+/* Adds a mark for event `number` if its kind is drawn.  `state` is the state before the event. */
 static void add_mark(struct diagram *self, const struct state *state, const struct event *event,
                      size_t number) {
     /* NODE_NONE makes it a line across all lanes. */
@@ -77,7 +77,7 @@ static void add_mark(struct diagram *self, const struct state *state, const stru
     if (!spans_all_lanes(event) && glyph.weight == 0)
         return;
     if (event->kind == EVENT_LEASE && node != NODE_NONE && state->node[node].has_led)
-        glyph.weight = 1; /* a mere renewal must not hide other marks */
+        glyph.weight = 1; /* a renewal must not hide other marks */
     if (self->mark_count == DIAGRAM_ITEMS_MAX)
         self->is_truncated = true;
     else
@@ -106,10 +106,9 @@ void diagram_fill(struct diagram *self, const struct history *history, size_t en
     const int64_t bottom_us = self->top_us + self->rows * self->row_us;
     REQUIRE(self->row_us > 0 && self->rows <= DIAGRAM_ROWS_MAX && end <= history->count);
 
-    /* Start from the state after all events before the window, with the messages that are under way
-     * then (its flights). */
+    /* Start from the state at the top of the window, including the messages in flight. */
     size_t at = history_count_until(history, self->top_us - 1);
-    /* The window may begin after the moment shown; later events must stay unknown. */
+    /* The window may start after the playhead; do not reveal later events. */
     if (at > end)
         at = end;
 
@@ -127,7 +126,6 @@ void diagram_fill(struct diagram *self, const struct history *history, size_t en
             add_arrow(self, state_message_from_event(&event, at));
         end_arrow(self, &event);
         add_mark(self, &state, &event, at);
-        /* Only now does the state take in the event. */
         state_apply_event(&state, &event);
     }
 
@@ -140,8 +138,7 @@ void diagram_fill(struct diagram *self, const struct history *history, size_t en
     for (const size_t from = at; pending && at < end && at < from + BELOW_MAX; at++)
         end_arrow(self, history_get(history, at, &event));
 
-    /* A message that is still under way is assumed to take one hop's time, but not to arrive
-     * yet. */
+    /* Assume that a message still in flight takes one hop, and arrives after now_us. */
     for (struct arrow *arrow = self->arrow; arrow < self->arrow + self->arrow_count; arrow++) {
         if (arrow->outcome != ARROW_IN_FLIGHT)
             continue;
@@ -149,8 +146,8 @@ void diagram_fill(struct diagram *self, const struct history *history, size_t en
     }
 }
 
-/* Does the cursor stop at this event on the lane of `node`?  It stops at a message where that is
- * sent, and again where it is dropped: at the receiver if it arrived, else at the sender. */
+/* Returns true if the cursor stops at this event on the lane of `node`.  It stops where a message
+ * is sent, and where it is dropped: at the receiver if it arrived, else at the sender. */
 static bool is_on_lane(const struct subject *subject, const struct event *event, uint8_t node,
                        bool shows_acks) {
     if (event->kind != EVENT_SEND && event->kind != EVENT_DROP)
@@ -168,7 +165,7 @@ bool diagram_step(const struct history *history, size_t end, uint8_t node, bool 
     struct event event;
     size_t at = *number;
     for (int scanned = 0; scanned < SCAN_MAX; scanned++) {
-        /* Going back from beyond `end` would land on events after the moment shown. */
+        /* Going back from beyond `end` would land on events after the playhead. */
         const bool at_limit = forward ? at + 1 >= end : at <= history->first || at > end;
         if (at_limit)
             break;

@@ -1,6 +1,7 @@
-/* What the space-time diagram shows, collected from the history.
+/* Collects the contents of the space-time diagram from the history.
  *
- * `end` is always the number of events that may be looked at: those up to the playhead. */
+ * In all functions, `end` is the number of events up to the playhead; later events are ignored.
+ */
 #pragma once
 
 #include <stdbool.h>
@@ -19,7 +20,7 @@
 enum { DIAGRAM_ITEMS_MAX = 2048, DIAGRAM_ROWS_MAX = CELLS_ROWS_MAX };
 
 enum arrow_outcome {
-    ARROW_IN_FLIGHT, /* end_us is a guess */
+    ARROW_IN_FLIGHT, /* end_us is an estimate */
     ARROW_ARRIVED,
     ARROW_LOST,
     ARROW_DISCARDED, /* arrived, but had no effect */
@@ -29,29 +30,29 @@ struct arrow {
     struct state_message sent;
     int64_t end_us;
     enum arrow_outcome outcome;
-    enum drop_reason reason; /* LOST, DISCARDED */
+    enum drop_reason reason; /* for ARROW_LOST and ARROW_DISCARDED */
 };
 
 /* An event that is not a message. */
 struct diagram_mark {
-    size_t number; /* in the history */
+    size_t number; /* index in the history */
     int64_t t_us;
-    uint8_t node; /* NODE_NONE: it concerns the whole ring */
+    uint8_t node; /* NODE_NONE for the whole cluster */
     struct glyph glyph;
 };
 
-/* A window of time. */
+/* The diagram for one time window. */
 struct diagram {
     int64_t top_us, row_us, now_us; /* nothing is known after now_us */
     int rows;
     bool shows_acks; /* include hop acknowledgements and routine packets */
 
     int arrow_count, mark_count;
-    bool is_truncated; /* some did not fit */
+    bool is_truncated; /* some items did not fit */
     struct lane_cell {
         enum node_status status;
         bool has_active_vote;
-    } cell[NODES_MAX][DIAGRAM_ROWS_MAX]; /* at the end of each row */
+    } cell[NODES_MAX][DIAGRAM_ROWS_MAX]; /* state at the end of each row */
     struct arrow arrow[DIAGRAM_ITEMS_MAX];
     struct diagram_mark mark[DIAGRAM_ITEMS_MAX];
 };
@@ -60,9 +61,11 @@ struct diagram {
  * acks.  `cache` is for history_view(). */
 void diagram_fill(struct diagram *self, const struct history *history, size_t end,
                   struct history_cursor *cache);
-/* The message that the event sends, delivers or drops; NULL: none in the window. */
+/* Returns the arrow of the message that the event sends, delivers or drops, or NULL if it is not in
+ * the window. */
 struct arrow *diagram_arrow(struct diagram *self, const struct event *event);
 
-/* Moves *number to the previous or next event drawn on the node's lane.  False: none is near. */
+/* Moves *number to the previous or next event drawn on the node's lane.  Returns false if there is
+ * none nearby. */
 bool diagram_step(const struct history *history, size_t end, uint8_t node, bool shows_acks,
                   bool forward, size_t *number);

@@ -17,8 +17,8 @@
 #include "tui/pages/panel_format.h"
 #include "tui/pages/scene.h"
 
-/* Adds the lines that name all programs that are candidates.  Returns their style, or STYLE_WARN
- * if there is no candidate and nothing was added. */
+/* Appends the lines that list the candidates among node programs.  Returns their style, or
+ * STYLE_WARN if there are none. */
 static enum style describe_candidates(const struct scene *self, struct text *out) {
     struct node_set all = SET_EMPTY;
     for (uint8_t node = 0; node < self->view->nodes; node++) {
@@ -39,13 +39,12 @@ static enum style describe_candidates(const struct scene *self, struct text *out
     return STYLE_CANDIDATE;
 }
 
-/* Adds two lines about the candidate or pre-candidate of the built-in election that has most
- * votes, among those that can reach a quorum.  Returns their style, or STYLE_WARN if there is
- * none and nothing was added. */
+/* Appends two lines about the built-in election's leading candidate or pre-candidate, among those
+ * that can reach a quorum.  Returns their style, or STYLE_WARN if there is none. */
 static enum style describe_best_candidate(const struct scene *self, struct text *out) {
     const struct state *state = self->state;
     uint8_t best = NODE_NONE;
-    /* Below 0, so that a pre-candidate, who counts as having no votes, can be the best. */
+    /* Negative, so that a pre-candidate with no votes can be chosen. */
     int best_votes = -1;
 
     for (uint8_t node = 0; node < self->view->nodes; node++) {
@@ -73,11 +72,11 @@ static enum style describe_best_candidate(const struct scene *self, struct text 
     return appearance_of_status[self->status[best]].style;
 }
 
-/* Adds why the built-in election has no candidate: no connected group is a quorum, or all its
- * nodes are still bound by votes, or a timeout has yet to expire. */
+/* Appends why the built-in election has no candidate: no connected quorum, unexpired votes, or a
+ * pending timeout. */
 static void describe_obstacle(const struct scene *self, struct text *out) {
     const struct node_set side = state_connected(self->state);
-    const struct state_node *first = NULL; /* whose vote ends first */
+    const struct state_node *first = NULL; /* the node whose vote expires first */
     for (uint8_t i = 0; i < self->view->nodes; i++) {
         const struct state_node *node = &self->state->node[i];
         if (set_has(side, i) && (first == NULL || node->vote_until_us < first->vote_until_us))
@@ -134,7 +133,7 @@ enum style headline_describe(const struct scene *self, struct text *out) {
     const struct state_node *node = &state->node[leader];
     const struct node_set split = summary_split_brain_at(state, self->now_us);
     if (!set_is_empty(split)) {
-        /* The row of the four numbers says for how long. */
+        /* The metrics row shows the duration. */
         text_addf(out, "SPLIT BRAIN\n%s %s lead\n", compact_names(split).data,
                   set_count(split) == 2 ? "both" : "all");
         return STYLE_BAD;
@@ -152,7 +151,7 @@ enum style headline_describe(const struct scene *self, struct text *out) {
         return are_apart ? STYLE_WARN : STYLE_LEADER;
     }
 
-    /* An old leader that has not yet heard of the newer term is no violation. */
+    /* An old leader that has not yet seen the newer term is not a violation. */
     if (leaders_are_several(leaders) && state->subject->reports_roles &&
         situation_has_only_stale_leaders(state, leaders)) {
         text_addf(out, "★ %s lead\nin different terms\nfor %s\n", compact_names(leaders).data,
@@ -173,8 +172,7 @@ enum style headline_describe(const struct scene *self, struct text *out) {
         return STYLE_WARN;
     }
 
-    /* One healthy leader: its term, and since when it leads.  For the built-in election that is
-     * the term of its lease. */
+    /* A single healthy leader.  For the built-in election, show the term of its lease. */
     const uint32_t term = self->runs_programs ? node->term : node->lease_term;
     text_addf(out, "★ %s leads\n", node_name(leader));
     if (!self->runs_programs || term != TERM_NONE)

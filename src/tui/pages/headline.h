@@ -11,5 +11,5 @@
 
 #pragma once
 
-/* Adds the lines of the headline, each with a newline.  Returns the style of the first. */
+/* Appends the headline's lines, each with a newline.  Returns the style of the first line. */
 enum style headline_describe(const struct scene *self, struct text *out);

@@ -1,4 +1,4 @@
-/* The tables of the keys that pages share. */
+/* Key bindings shared between pages. */
 #include "tui/pages/key_bindings.h"
 
 #include "tui/keys/key_faults.h"
@@ -15,15 +15,14 @@
 #include "tui/pages/save.h"
 #include "tui/widgets/key.h"
 
-/* Switches the second world, a cluster beside the first for comparison, on or off; or opens the
- * menu of worlds if there is none to switch on. */
+/* Toggles the comparison cluster, or opens the menu to choose one. */
 static void toggle_comparison(struct dashboard *d) {
     if (!compare_mode_toggle(d))
         menu_comparison(d);
 }
 
 const struct key key_bindings_full[] = {
-    /* what repairs the cluster or lets time go on comes even before a page's own keys */
+    /* Keys that repair the cluster or resume time rank before a page's own keys. */
     { "h", key_heal, "heal", "heal the network", .rank = -1, KEY_CHANGES_CLUSTER, IF_CUT },
     { "s", key_kill_or_pause, "resume", .rank = -1, KEY_CHANGES_CLUSTER, IF_NODE_PAUSED },
     { "Space", key_pause, "start clock", .rank = -1, .when = IF_CAN_RESUME },

@@ -1,9 +1,9 @@
-/* The tables of the keys that pages share. */
+/* Key bindings shared between pages. */
 #pragma once
 
 #include "tui/widgets/key.h"
 
-/* On every full page.  A key has one row for each word that the footer may call it. */
+/* Bindings for every full page.  A key has one row per footer label. */
 extern const struct key key_bindings_full[];
-/* On every page; where text is typed, only those that are no characters. */
+/* Bindings for every page.  In text input, only the non-character keys apply. */
 extern const struct key key_bindings_global[];

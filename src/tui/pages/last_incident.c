@@ -1,4 +1,4 @@
-/* The story of the last incident, and the cursor in it. */
+/* The last incident and its selected step. */
 #include "tui/pages/last_incident.h"
 
 #include "core/describe/incident.h"

@@ -1,7 +1,5 @@
-/* The pane below the page while a lesson plays.
- *
- * A page has a few lines of text, perhaps numbered choices, and a request: what the reader should
- * do to go on.  A remark is the lesson's reaction to what the reader did. */
+/* Draws the lesson pane: a few lines of text, optional numbered choices, a prompt that says how to
+ * continue, and feedback on the user's last action. */
 #include "tui/pages/lesson_pane.h"
 
 #include <string.h>
@@ -37,8 +35,7 @@ void lesson_pane_add_text(const struct runner_page *page, struct text *out) {
         text_add(out, lines.data);
 }
 
-/* Writes the text `at` word by word with the pen, which starts a new row when a word does not
- * fit. */
+/* Writes text word by word, wrapping as needed. */
 static void write_wrapped(struct pen *pen, enum style style, const char *at) {
     for (; *at != '\0'; at += strspn(at, " ")) {
         struct text word = text_local(EVENT_TEXT_BYTES);
@@ -48,9 +45,9 @@ static void write_wrapped(struct pen *pen, enum style style, const char *at) {
     }
 }
 
-/* Draws the text and the choices of a lesson's page, and returns the rows that they need.  With
- * `cells` NULL it only measures.  The author's line breaks are kept if every line fits, except on
- * a touch screen, which leaves words out. */
+/* Draws a page's text and choices, and returns the rows needed.  Only measures if `cells` is NULL.
+ * Keeps the author's line breaks if every line fits, except on a touch screen, where key hints are
+ * removed. */
 static int lesson_draw(const struct runner_page *page, struct cells *cells, struct rect rect,
                        enum style style) {
     struct pen pen = { .cells = cells, .rect = rect };
@@ -98,18 +95,17 @@ int lesson_pane_rows(const struct dashboard *d) {
     if (!dashboard_lesson_page(d, &page))
         return 0;
 
-    /* On a narrow screen: the rows that as much text takes there, rounded up. */
+    /* On a narrow screen, reserve the rows that the same amount of text needs. */
     const int default_rows = cols >= LINE_COLS ? LINES : (LINES * LINE_COLS + cols - 1) / cols;
     int needed = lesson_draw(&page, NULL, (struct rect){ 0, 0, default_rows, cols }, STYLE_PLAIN);
 
-    /* A phone has rows to spare for the request and the remark to wrap. */
+    /* A phone has spare rows for the prompt and the feedback to wrap. */
     if (cols < LINE_COLS && d->rows >= TALL_ROWS)
         needed += d->session->runner.this_page.note[0] != '\0' ? 2 : 1;
     return 2 + (needed > default_rows ? needed : default_rows);
 }
 
-/* Returns the word of the key with this code as the footer would have it now, or else the key's
- * name. */
+/* Returns the key's current footer label, or else its name. */
 static struct short_text label_of_key(const struct dashboard *d, int code) {
     const struct key *keys[KEYS_MAX];
     const int count = keymap_of_page(d->page_set, page_on_top(d), keys);
@@ -136,8 +132,8 @@ void lesson_pane_name_button(const struct dashboard *d, const struct runner_page
         text_add(out, LESSON_CONTINUE);
 }
 
-/* Appends a request that was written for a keyboard, as a touch screen has it: without its asides
- * on keys, and with the name of the button that stands for Enter. */
+/* Appends a prompt adapted for a touch screen: without key hints, and with the button's label
+ * instead of "Enter". */
 static void add_for_touch(const char *prompt, struct text *out) {
     struct text plain = text_local(TEXT_BYTES);
     touch_drop_parentheticals(prompt, &plain);
@@ -152,8 +148,7 @@ static void add_for_touch(const char *prompt, struct text *out) {
     text_addf(out, "\"" LESSON_CONTINUE "\"%s", enter + strlen("Enter"));
 }
 
-/* Appends what a page that is on its track asks of a reader with a touch screen, if that is a
- * tap.  Returns false if the page only waits for the cluster. */
+/* Appends the tap that the page asks for.  Returns false if the page only waits for the cluster. */
 static bool describe_tap(const struct dashboard *d, const struct runner_page *page,
                          struct text *out) {
     struct text button = text_local(TEXT_BYTES);
@@ -171,12 +166,11 @@ static bool describe_tap(const struct dashboard *d, const struct runner_page *pa
     return true;
 }
 
-/* Adds what the reader should do next, as lesson_pane_describe_prompt() does, but may still name
- * keys on a touch screen. */
+/* Like lesson_pane_describe_prompt(), but may still mention keys on a touch screen. */
 static bool describe_prompt(const struct dashboard *d, const struct runner_page *page,
                             struct text *out) {
-    /* Each of these two adds its own request if it applies: the screen is not what the lesson
-     * expects, or this is the last page, where the course says what Enter does. */
+    /* Special prompts: the view is not the expected one, or this is the last page of a course
+     * lesson. */
     if (lesson_describe_off_track(d, out))
         return true;
     if (course_describe_last_page(d, out))
@@ -198,7 +192,7 @@ static bool describe_prompt(const struct dashboard *d, const struct runner_page 
         text_addf(out, "your turn: %s  (Enter does it for you)", page->text);
         break;
     case PAGE_EVENT:
-        /* Without lines of text it is a plain scenario that waits, and no lesson. */
+        /* A page without text belongs to a plain scenario, not a lesson. */
         if (page->line_count == 0)
             text_addf(out, "until: %s", page->text);
         else if (page->is_automatic)
@@ -232,26 +226,26 @@ bool lesson_pane_describe_prompt(const struct dashboard *d, const struct runner_
 
 bool lesson_pane_explains(const struct dashboard *d) {
     struct runner_page page;
-    /* The pages were not written for real time, and a riddle does not know what will happen. */
+    /* Pages do not describe real-time subjects, and a puzzle page cannot predict the screen. */
     return dashboard_lesson_page(d, &page) && page.awaits != PAGE_RIDDLE &&
            !d->view->header.subject->runs_in_real_time && !lesson_is_off_track(d);
 }
 
-/* Draws the pane's top line, with the name of the scenario and where the reader is in it:
- * "terms: lesson 2 of 9, page 1 of 11".  Returns the rest of `rect`. */
+/* Draws the pane's title, such as "terms: lesson 2 of 9, page 1 of 11".  Returns the rest of
+ * `rect`. */
 static struct rect draw_title(const struct dashboard *d, const struct runner_page *page,
                               struct cells *cells, struct rect rect) {
-    enum { FRAME_COLS = 8 }; /* what the line takes around its two texts */
+    enum { FRAME_COLS = 8 }; /* columns around the two texts */
     const char *leave = touch_is_on() ? "" : "Esc ends it";
     struct text position = text_local(TEXT_BYTES);
 
-    /* A scenario started with `:play` has no place in the course. */
+    /* A scenario started with `:play` is not part of the course. */
     if (d->started.scenario == NULL)
         course_describe_position(d, &position);
     text_addf(&position, "%spage %d of %d", position.length > 0 ? ", " : "", page->step,
               page->steps);
 
-    /* A narrow screen first leaves out the name, and then the key. */
+    /* On a narrow screen, drop the name first, then the key hint. */
     const char *title = text_temp("%s: %s", dashboard_scenario(d)->header.name, position.data);
     if (text_columns(title) + text_columns(leave) + FRAME_COLS > rect.cols)
         title = position.data;
@@ -261,16 +255,16 @@ static struct rect draw_title(const struct dashboard *d, const struct runner_pag
     return draw_frame(cells, rect, FRAME_TOP_LINE, STYLE_KEY, title, leave);
 }
 
-/* Draws the request in the last row of `rect`, and the remark if there is one.  Both may use
- * the `spare` empty rows above. */
+/* Draws the prompt in the last row of `rect`, and any feedback.  Both may use the `spare` empty
+ * rows above. */
 static void draw_prompt(const struct dashboard *d, const struct runner_page *page,
                         struct cells *cells, struct rect rect, int spare) {
     const struct runner *runner = &d->session->runner;
     struct text text = text_local(TEXT_BYTES);
     const bool off_track = lesson_pane_describe_prompt(d, page, &text);
     const enum style style = off_track ? STYLE_WARN : STYLE_KEY;
-    /* The request begins in column 3, behind the arrow, and has a right margin of 1.  The remark
-     * begins at `col`, 3 blanks behind it. */
+    /* The prompt starts in column 3, after the arrow, with a right margin of 1.  The feedback
+     * starts at `col`, 3 blanks later. */
     const int rows = spare > 0 && text_columns(text.data) > rect.cols - 4 ? 2 : 1;
     const int row = rect.rows - rows, col = 6 + text_columns(text.data);
     cells_text(cells, rect, row, 1, style, "▸");
@@ -282,9 +276,9 @@ static void draw_prompt(const struct dashboard *d, const struct runner_page *pag
     if (off_track || feedback[0] == '\0')
         return;
 
-    /* The remark goes above the request if a row is spare, and otherwise beside it. */
+    /* The feedback goes above the prompt if there is a spare row, and otherwise beside it. */
     if (spare >= rows) {
-        /* Keep to the rows above the request.  Take two if the remark wraps and two are spare. */
+        /* Use two rows if the feedback wraps and two are spare. */
         rect.rows = row;
         const bool two = spare > rows && text_columns(feedback) > rect.cols - 2;
         draw_lines(cells, rect, row - (two ? 2 : 1), feedback_style, feedback);
@@ -298,13 +292,13 @@ void lesson_pane_draw(struct dashboard *d, const struct layout *layout, struct c
     struct runner_page page;
     if (rect.rows == 0 || !dashboard_scenario_step(d, &page))
         return;
-    /* In a pane that is too low, the text needs the title's row. */
+    /* In a short pane, the text takes the title's row. */
     if (rect.rows == lesson_pane_rows(d))
         rect = draw_title(d, &page, cells, rect);
 
-    /* The text gets all rows but the request's, within margins of one column.  It is bright, to
-     * stand out from the rest of the screen.  Once interrupted it no longer describes the screen
-     * and is dim, except that of a riddle. */
+    /* The text gets all rows except the prompt's, with one-column margins.  It is bright, but
+     * dimmed after an interruption, when it no longer describes the screen (except on a puzzle
+     * page). */
     const struct rect text_area = { rect.row, rect.col + 1, rect.rows - 1, rect.cols - 2 };
     const bool is_dimmed = d->session->runner.is_interrupted && page.awaits != PAGE_RIDDLE;
     const enum style style = is_dimmed ? STYLE_DIM : STYLE_SELECTED;
@@ -319,7 +313,7 @@ void lesson_pane_draw(struct dashboard *d, const struct layout *layout, struct c
     if (fits)
         return;
 
-    /* Without any row for the text, the hint goes at the right end of the request. */
+    /* With no row for the text, put the hint at the right end of the prompt. */
     const char *enlarge =
         text_area.rows > 0 ? "… enlarge the window to read" : " … enlarge to read ";
     const int col = text_area.rows > 0 ? 1 : rect.cols - text_columns(enlarge);

@@ -1,7 +1,5 @@
-/* The four numbers below a cluster: failover time, downtime, split brain and lost writes.
- *
- * trace/summary.h computes and words them, for the run up to the moment shown.  This file only fits
- * them into the rows that it is given. */
+/* Lays out the metrics below a cluster.  trace/summary.h computes and formats them, up to the
+ * displayed time. */
 #include "tui/pages/main_metrics.h"
 
 #include "core/base/text.h"
@@ -17,7 +15,7 @@
 
 #define SEPARATOR " · "
 
-/* Has a command been given up to the moment shown? */
+/* Returns true if a command was issued up to the displayed time. */
 static bool has_had_command(const struct dashboard *d) {
     const struct command_log *log = d->command_log;
     for (int i = 0; i < log->count && log->row[i].t_us <= d->now_us; i++) {
@@ -28,13 +26,14 @@ static bool has_had_command(const struct dashboard *d) {
     return false;
 }
 
-/* Has the first outage or split brain begun at this very instant? */
+/* Returns true if the first outage or split brain starts at exactly this instant. */
 static bool has_just_begun(const struct summary *summary, enum summary_metric metric) {
     return metric < SUMMARY_TIME_METRIC_COUNT && summary->is_ongoing[metric] &&
            summary_value(summary, metric) == 0;
 }
 
-/* Are the numbers worth showing?  After a fault, even "no downtime" is news. */
+/* Returns true if the metrics should be shown.  After a fault, even "no downtime" is
+ * informative. */
 static bool is_worth_showing(const struct scene *self, const struct summary *summary) {
     if (summary->leadership == LEADERSHIP_NEVER)
         return false;
@@ -47,8 +46,9 @@ static bool is_worth_showing(const struct scene *self, const struct summary *sum
     return has_had_command(self->d);
 }
 
-/* Writes one of the numbers.  With `is_detailed` it says if the failover is the longest of several,
- * if the downtime can still rise, as it does when writes turn out to be lost, and whose it is. */
+/* Appends one metric.  If `is_detailed`, also notes that the failover is the longest of several,
+ * that the downtime may still rise (when writes turn out to be lost), and where the downtime was
+ * measured. */
 static void describe(const struct summary *summary, enum summary_metric metric, bool is_detailed,
                      struct text *out) {
     if (is_detailed && metric == SUMMARY_FAILOVER && summary->failovers > 1)
@@ -63,8 +63,8 @@ static void describe(const struct summary *summary, enum summary_metric metric, 
         text_addf(out, " (%s)", summary->downtime_place);
 }
 
-/* Lays the numbers out from left to right, and wraps between two of them.  Draws them unless
- * `cells` is NULL.  Returns the number of rows that they take. */
+/* Lays the metrics out left to right, wrapping between them, and draws them unless `cells` is NULL.
+ * Returns the number of rows. */
 static int lay_out(const struct summary *summary, bool is_detailed, struct rect rect,
                    struct cells *cells) {
     const enum summary_metric end =
@@ -98,13 +98,13 @@ static int lay_out(const struct summary *summary, bool is_detailed, struct rect 
 void main_metrics_draw(const struct scene *self, struct rect rect) {
     struct summary summary = summary_of(self->state, time_max(self->now_us, self->state->now_us));
 
-    /* A time that is seen to grow needs no mark. */
+    /* A visibly growing time needs no "ongoing" marker. */
     for (enum summary_metric metric = 0; metric < SUMMARY_TIME_METRIC_COUNT; metric++)
         summary.is_ongoing[metric] = has_just_begun(&summary, metric);
     if (rect.rows <= 0 || !is_worth_showing(self, &summary))
         return;
 
-    /* The explanations are left out where they would cost a row. */
+    /* Omit the details if they would need another row. */
     const int rows = lay_out(&summary, false, rect, NULL);
     if (rows <= rect.rows) {
         lay_out(&summary, lay_out(&summary, true, rect, NULL) == rows, rect, self->cells);

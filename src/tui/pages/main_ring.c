@@ -1,7 +1,8 @@
-/* The links of the ring on the main page, and the messages that travel or die on them.
+/* Draws the links of the ring on the main page, and animates the messages.
  *
- * Messages of the built-in election follow the ring.  Messages of foreign "programs" do that
- * only between neighbours; the others go across the middle, behind the texts. */
+ * Messages of the built-in election follow the ring.  Messages of node programs do so only between
+ * neighbours; the others cross the middle, behind the text.
+ */
 #include "tui/pages/main_ring.h"
 
 #include <stdlib.h>
@@ -27,7 +28,7 @@
 
 enum {
     TRAIL_CELLS = 4,
-    LINGER_US = 600000,   /* real time for which a dead message is shown */
+    LINGER_US = 600000,   /* real time for which a dropped message stays visible */
     READABLE_US = 100000, /* real time; a faster message would only flicker */
 };
 
@@ -38,8 +39,8 @@ static void put(const struct scene *self, struct ring_layout_cell at, uint32_t r
 
 /* ---- links ---- */
 
-/* Draws scissors in a gap of the link that begins at `place`.  forward_ok and back_ok say
- * whether it still works clockwise and anticlockwise; if one does, an arrow shows the blocked
+/* Draws the cut symbol on the link that starts at `place`.  forward_ok and back_ok say whether it
+ * still works clockwise and anticlockwise; for a one-way cut, an arrow shows the blocked
  * direction. */
 static void draw_cut(const struct scene *self, int place, bool forward_ok, bool back_ok,
                      bool is_held) {
@@ -75,7 +76,7 @@ void main_ring_draw_links(const struct scene *self) {
         const uint8_t next = self->view->header.elect.next[node];
         const int place = scene_place(self, node);
 
-        /* self->cuts are those that the dialog would leave, and the state has those in force. */
+        /* The state has the actual cuts; self->cuts is the dialog's preview. */
         const bool forward_ok = state_reaches(self->state, node, next);
         const bool back_ok = state_reaches(self->state, next, node);
         const bool changes = forward_ok != cuts_reach(&self->cuts, node, next) ||
@@ -88,7 +89,7 @@ void main_ring_draw_links(const struct scene *self) {
                 changes ? STYLE_KEY : STYLE_LINK);
         }
 
-        /* A link that loses no message in either direction gets the sign of a pause instead. */
+        /* A link that holds messages instead of losing them gets a pause symbol. */
         const bool is_held = (forward_ok || cuts_is_held(&self->state->cuts, node, next)) &&
                              (back_ok || cuts_is_held(&self->state->cuts, next, node));
 
@@ -99,24 +100,24 @@ void main_ring_draw_links(const struct scene *self) {
     }
 }
 
-/* ---- where a message is ---- */
+/* ---- message positions ---- */
 
 struct ring_message {
     bool is_routine, is_dropped;
-    bool is_discarded; /* it is dead although it has arrived, which is no fault */
+    bool is_discarded; /* dropped by the receiver, which is not a fault */
     enum style style;
     int at; /* index in the route */
     struct ring_layout_route route;
 };
 
-/* Chooses the cells along which a message is drawn.  One of the built-in election goes round the
- * ring in the direction without a cut, else in the shorter one, else clockwise. */
+/* Chooses a message's route.  In the built-in election it goes round the ring in the direction
+ * without a cut, else the shorter way, else clockwise. */
 static void choose_route(const struct scene *self, const struct state_message *flight,
                          struct ring_layout_route *out) {
     const struct ring_layout *layout = &self->layout;
     const int from = scene_place(self, flight->from), to = scene_place(self, flight->to);
-    /* For a program every link counts as cut, so that place_message() knows where to stop a message
-     * that is cut off. */
+    /* For programs, treat every link as cut, so that place_message() knows where to stop a blocked
+     * message. */
     if (self->runs_programs) {
         const unsigned all_links = ~0u;
         const bool clockwise = (from + 1) % layout->nodes == to;
@@ -142,13 +143,13 @@ static void choose_route(const struct scene *self, const struct state_message *f
     struct ring_layout_route back;
     ring_layout_route_along(layout, from, to, RING_LAYOUT_CLOCKWISE, cut_forward, out);
     ring_layout_route_along(layout, from, to, RING_LAYOUT_ANTICLOCKWISE, cut_back, &back);
-    const bool is_intact = out->first_cut < 0; /* the route has no cut */
+    const bool is_intact = out->first_cut < 0;
     const bool is_back_intact = back.first_cut < 0;
     if (is_intact == is_back_intact ? back.links < out->links : is_back_intact)
         *out = back;
 }
 
-/* Is an earlier message still on the link of this one? */
+/* Returns true if an earlier message is still on the same link. */
 static bool is_behind_another(const struct state *state, const struct state_message *flight) {
     for (int i = 0; i < state->in_flight_count; i++) {
         const struct state_message *other = &state->in_flight[i];
@@ -159,8 +160,8 @@ static bool is_behind_another(const struct state *state, const struct state_mess
     return false;
 }
 
-/* Works out where the message is now, whether it has died, and its style.  `reason` is why it
- * was dropped, or DROP_COUNT if it was not; out->routine must be set.  Returns false if it is
+/* Computes a message's position, dropped state and style.  `reason` is the drop reason, or
+ * DROP_COUNT if it was not dropped.  out->is_routine must be set.  Returns false if the message is
  * not shown. */
 static bool place_message(const struct scene *self, const struct state_message *flight,
                           enum drop_reason reason, struct ring_message *out) {
@@ -170,42 +171,42 @@ static bool place_message(const struct scene *self, const struct state_message *
     /* A hop takes less than READABLE_US of real time. */
     const bool too_fast =
         !dashboard_time_is_stopped(self->d) && hop_us * 1000 / READABLE_US < speed;
-    /* A message is not drawn if one of its ends is no node of the ring, if it goes to its sender
-     * and so has no route, or if it only acknowledges a hop. */
+    /* Skip messages with an endpoint outside the ring, messages to the sender itself, and hop
+     * acknowledgements. */
     if (flight->from >= self->view->nodes || flight->to >= self->view->nodes)
         return false;
     if (flight->from == flight->to ||
         (!self->runs_programs && flight->message == MESSAGE_ACKNOWLEDGEMENT))
         return false;
 
-    /* It must have been sent, and its times must be fit for the arithmetic below. */
+    /* Skip unsent messages, and times that would overflow below. */
     if (elapsed_us < 0 || transit_us <= 0 || transit_us > INT64_MAX / 1000)
         return false;
     if (out->is_routine && too_fast)
         return false;
 
-    /* Where it stops: at the receiver, before a cut, or half way. */
+    /* The message stops at the receiver, before a cut, or halfway. */
     const struct ring_layout_route *route = &out->route;
     choose_route(self, flight, &out->route);
     const int end = route->count - 1;
-    /* It was dropped at a cut, or is still travelling towards one. */
+    /* Dropped at a cut, or still travelling towards one. */
     const bool is_blocked =
         reason == DROP_PARTITION ||
         (reason == DROP_COUNT && !state_reaches(self->state, flight->from, flight->to));
-    /* A program's route across the middle has no scissors, so its message stops half way. */
+    /* A route across the middle has no cut symbol, so the message stops halfway. */
     int stop = reason == DROP_LOSS || (is_blocked && self->runs_programs) ? end / 2 : end;
     if (is_blocked && route->first_cut > 0)
         stop = route->first_cut - 1;
 
-    /* It dies at its stop if that is short of the receiver, if it was dropped, or if a paused
-     * receiver does not take it.  On a link that is held it only waits there. */
+    /* Show it as dropped if it stops short of the receiver, was dropped, or the receiver is paused.
+     * On a held link it only waits. */
     const bool waits =
         reason == DROP_COUNT && cuts_is_held(&self->state->cuts, flight->from, flight->to);
     const bool held = self->state->node[flight->to].paused && elapsed_us >= transit_us;
     out->at = (int)(time_min(elapsed_us, transit_us) * end / transit_us);
     if (waits && out->at >= stop) {
         if (is_behind_another(self->state, flight))
-            return false; /* the first one stands for all */
+            return false; /* draw only the first waiting message */
         out->at = stop;
     }
 
@@ -221,18 +222,18 @@ static bool place_message(const struct scene *self, const struct state_message *
         out->style = appearance_of_status[self->status[flight->from]].style;
 
     if (!out->is_dropped) {
-        /* It may arrive although both ways round are cut; then it is hidden between the cuts.  A
-         * program's cuts are only possible ones (see choose_route()), and one that stops short
-         * never gets to them.  Without a cut, last_cut is -1 and the last test holds. */
+        /* A message may arrive although both ways round are cut; hide it between the cuts.  That
+         * does not apply to programs, whose cuts are hypothetical (see choose_route()), or to a
+         * message that stops short.  Without a cut, last_cut is -1 and the last test is true. */
         return self->runs_programs || stop < end || out->at < route->first_cut ||
                out->at > route->last_cut;
     }
 
     if (out->is_routine && reason == DROP_DOWN)
-        return false; /* the panel says enough */
+        return false; /* the panel already shows that the node is down */
     out->at = stop;
-    /* Convert to cluster time.  A program's dead message stays for at most two hops, unless that
-     * would be too short to see. */
+    /* Convert to cluster time.  A program's dropped message stays for at most two hops, unless that
+     * is too short to see. */
     int64_t linger_us = LINGER_US / 1000 * speed;
     if (self->runs_programs && !too_fast)
         linger_us = time_min(linger_us, 2 * hop_us);
@@ -241,10 +242,10 @@ static bool place_message(const struct scene *self, const struct state_message *
     return elapsed_us - transit_us * stop / (end > 0 ? end : 1) < linger_us;
 }
 
-/* ---- how it looks ---- */
+/* ---- drawing ---- */
 
-/* Are there only blanks, lines (Unicode box drawing) and trails in `cols` cells from `col`, and
- * in one more on each side?  Two texts that touch would be read as one. */
+/* Returns true if `cols` cells from `col`, plus one on each side, hold only blanks, box-drawing
+ * characters and trails.  The margin keeps labels from running together. */
 static bool is_clear(const struct scene *self, int row, int col, int cols) {
     for (int i = col - 1; i <= col + cols; i++) {
         /* Outside the scene this is 0, which is not clear.  Box drawing ends just before '▀'. */
@@ -276,8 +277,8 @@ static void draw_trail(const struct scene *self, const struct ring_message *mess
     }
 }
 
-/* Draws the label in the nearest free place, trying left and right in turn; returns false if
- * there is none.  A dead message's label moves less, so that it cannot slip past the scissors. */
+/* Draws the label in the nearest free place, alternating left and right.  Returns false if there is
+ * none.  A dropped message's label moves less, so that it stays before the cut. */
 static bool draw_label(const struct scene *self, const struct ring_message *message,
                        const char *label) {
     const struct ring_layout_cell at = message->route.cell[message->at];
@@ -300,9 +301,8 @@ static bool draw_label(const struct scene *self, const struct ring_message *mess
     return false;
 }
 
-/* Is this message of the built-in election drawn as a heartbeat?  The same kind of message also
- * asks for votes.  It is a heartbeat if its origin leads, or had its lease when the message
- * left. */
+/* Returns true if a message of the built-in election is drawn as a heartbeat rather than a vote
+ * request: its origin leads, or held a lease when the message left. */
 static bool is_heartbeat(const struct scene *self, const struct state_message *flight) {
     if (self->runs_programs || flight->message != MESSAGE_HEARTBEAT)
         return false;
@@ -312,9 +312,9 @@ static bool is_heartbeat(const struct scene *self, const struct state_message *f
             flight->origin_sent_us >= origin->lease_granted_us);
 }
 
-/* Draws a message with the longest label that fits: "◉ B ●●○" (origin and votes) or the type of
- * a program's message, and at least its glyph.  `reason` is as for place_message().  It is
- * skipped unless its being routine equals `routine`, so that the caller can draw in two passes. */
+/* Draws a message with the longest label that fits: "◉ B ●●○" (origin and votes), a program's
+ * message type, or just the glyph.  `reason` is as for place_message().  Draws only routine or only
+ * other messages, according to `routine`. */
 static void draw_message(const struct scene *self, const struct state_message *flight,
                          enum drop_reason reason, bool routine) {
     struct ring_message message;
@@ -334,12 +334,12 @@ static void draw_message(const struct scene *self, const struct state_message *f
     if (is_notable)
         draw_trail(self, &message);
 
-    /* A program's type of message is cut to 14 columns. */
+    /* A program's message type is truncated to 14 columns. */
     const char *label = self->runs_programs
                             ? text_temp("%s%.14s", message.is_dropped ? "✗ " : "", flight->type)
                             : text_temp("%s %s", glyph, node_name(flight->origin));
-    /* A heartbeat collects votes on its way round.  Show them as dots, one for each that is
-     * needed, or if that does not fit as a count out of all nodes that may vote. */
+    /* A heartbeat collects votes on its way round.  Show one dot per needed vote, or a count if the
+     * dots do not fit. */
     if (!self->runs_programs && flight->message == MESSAGE_HEARTBEAT && self->votes_needed > 0) {
         const char *dots =
             text_temp("%s %s", label, panel_format_vote_dots(votes, self->votes_needed).data);
@@ -354,8 +354,8 @@ static void draw_message(const struct scene *self, const struct state_message *f
 }
 
 void main_ring_draw_messages(const struct scene *self) {
-    /* Where labels meet, the one drawn first keeps its place: news before routine, and then the
-     * oldest that still travels before the last that died. */
+    /* The first label drawn wins a collision.  So draw notable messages before routine ones, and
+     * those in flight (oldest first) before dropped ones (newest first). */
     const struct view *view = self->view;
     for (int routine = 0; routine <= 1; routine++) {
         for (int i = 0; i < self->state->in_flight_count; i++)

@@ -1,10 +1,10 @@
-/* The links of a scene, and the messages on them. */
+/* Draws the ring's links and the messages on them. */
 #pragma once
 
 #include "tui/pages/scene.h"
 
-/* Draws the ring with its cuts.  A link that the open dialog would cut or restore is dashed, and
- * has a question mark. */
+/* Draws the links and their cuts.  A link that the open dialog would change is dashed, with a
+ * question mark. */
 void main_ring_draw_links(const struct scene *self);
-/* Draws the messages.  Call it after the texts, which they avoid, and before the panels. */
+/* Draws the messages.  Call it after drawing the text, which they avoid, and before the panels. */
 void main_ring_draw_messages(const struct scene *self);

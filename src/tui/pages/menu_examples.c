@@ -1,6 +1,5 @@
-/* The menus that start a cluster.  The library has the scenarios: built-in lessons and failures,
- * and the user's own files.  A choice there, or among the elections, starts a new run in place of
- * this one.  The second world runs beside the first and gets the same faults, for comparison. */
+/* Menus that start a cluster.  Choosing a scenario or an election algorithm replaces the current
+ * run.  A comparison cluster runs next to it and gets the same faults. */
 #include "tui/pages/menu_examples.h"
 
 #include <glob.h>
@@ -29,7 +28,7 @@
 #include "tui/subject_tui.h"
 #include "tui/widgets/touch.h"
 
-static char sources[MENU_ROWS_MAX][PROMPT_LINE_BYTES]; /* what each row opens */
+static char sources[MENU_ROWS_MAX][PROMPT_LINE_BYTES]; /* the scenario that each row opens */
 
 static void open_scenario(struct dashboard *d, const struct menu *menu) {
     next_run_open(d, sources[menu->cursor]);
@@ -50,7 +49,7 @@ static bool add_row(struct menu *menu, const char *search, const struct builtin 
 
     *section = scenario->section;
     text_copy(sources[menu->count], PROMPT_LINE_BYTES, scenario->name);
-    /* A touch screen lists titles; a name is only of use to somebody who can type it. */
+    /* A touch screen shows titles only, since names are only useful for typing. */
     if (touch_is_on() && scenario->title[0] != '\0')
         menu_add(menu, mark + strspn(mark, " "), scenario->title);
     else
@@ -71,13 +70,13 @@ static void add_local_files(struct menu *menu, const char *search) {
         char line[sizeof(struct menu_row)] = "";
         struct stat status;
         size_t length;
-        /* Pass over all but readable regular files whose name fits. */
+        /* Skip all but readable regular files whose name fits. */
         if (strlen(path) >= PROMPT_LINE_BYTES || stat(path, &status) != 0 ||
             !S_ISREG(status.st_mode) ||
             setup_read(path, line, sizeof line - 1, &length) != EXIT_PASS)
             continue;
 
-        /* Keep the first line if it is a comment, and else nothing; the title follows the "# ". */
+        /* The title is the first line, if that is a comment. */
         line[line[0] == '#' ? strcspn(line, "\r\n") : 0] = '\0';
         const struct builtin scenario = { path, text_temp("%s", line + strspn(line, "# ")),
                                           .section = "your files" };
@@ -91,8 +90,8 @@ static void add_local_files(struct menu *menu, const char *search) {
     globfree(&files);
 }
 
-/* Fills the library with the scenarios that match `search`.  The cursor starts on the first that
- * is not done, or else on the first row below the heading. */
+/* Fills the menu with the scenarios that match `search`.  The cursor starts on the first unfinished
+ * one, or else on the first row below the heading. */
 static void fill(struct menu *menu, const char *search) {
     const char *section = "";
     const int next = progress_next_lesson();
@@ -104,8 +103,8 @@ static void fill(struct menu *menu, const char *search) {
         if (!sys_has_processes() && text_equal(builtins[i].section, "exercises"))
             continue; /* they need a student's program */
         add_row(menu, search, &builtins[i], i == next ? "▸" : mark, &section);
-        /* Without a search, the row that was just added is this scenario's.  Row 0 is a heading,
-         * so 0 can stand for "none yet". */
+        /* Without a search, the last row is this scenario's.  Row 0 is a heading, so 0 means "not
+         * set". */
         if (at == 0 && !done && *search == '\0')
             at = menu->count - 1;
     }
@@ -113,7 +112,7 @@ static void fill(struct menu *menu, const char *search) {
     add_local_files(menu, search);
     if (menu->count == 0)
         menu_add(menu, "no match", "")->kind = MENU_NOTE;
-    /* Else row 1, below the first heading; or row 0 if the note is all there is. */
+    /* Default to row 1, below the first heading, or to row 0 if there is only the note. */
     menu->cursor = at > 0 ? at : menu->count > 1;
 }
 
@@ -130,7 +129,7 @@ static void add_example_programs(struct menu *menu) {
 static void choose_election(struct dashboard *d, const struct menu *menu) {
     struct settings overrides;
     struct statement_error error;
-    /* The name is one of our own, so the error is not looked at. */
+    /* The name is built in, so this cannot fail. */
     settings_init(&overrides);
     settings_set(&overrides, SETTING_PROGRAM,
                  menu->cursor == 0 ? "none" : example_programs[menu->cursor - 1].name, &error);
@@ -145,12 +144,12 @@ void menu_elections(struct dashboard *d) {
     add_example_programs(menu);
 }
 
-/* Starts the chosen world; a row's name is an argument of the `:beside` command.  The last row
- * instead opens the prompt, for the user to type one. */
+/* Starts the chosen comparison cluster; a row's name is an argument of `:beside`.  The last row
+ * opens the prompt instead. */
 static void choose_comparison(struct dashboard *d, const struct menu *menu) {
     struct settings overrides;
     struct statement_error error;
-    /* The names are our own, so the error is not looked at. */
+    /* The names are built in, so parse errors are not reported. */
     if (menu->cursor == menu->count - 1)
         prompt_begin(d, "beside ");
     else if (comparison_parse(&overrides, menu->row[menu->cursor].name, &error))

@@ -1,13 +1,13 @@
-/* The menus of scenarios, of elections and of second worlds. */
+/* Menus that choose a scenario, an election algorithm or a comparison cluster. */
 #pragma once
 
 #include "tui/model/dashboard.h"
 
 /* Opens the menu of the built-in scenarios and of those in the working directory. */
 void menu_examples(struct dashboard *d);
-/* Opens the menu that restarts the ring with another election. */
+/* Opens the menu that restarts the cluster with another election algorithm. */
 void menu_elections(struct dashboard *d);
 
-/* Opens the menu of second worlds: the subject's catalog, and beside a simulated cluster the
- * quorums and elections. */
+/* Opens the menu of comparison clusters: the subject's catalog and, for a simulated cluster, the
+ * quorum policies and example programs. */
 void menu_comparison(struct dashboard *d);

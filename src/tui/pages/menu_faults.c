@@ -1,8 +1,9 @@
-/* The menu of further faults for the selected node.
+/* Builds the fault menu.
  *
- * The name of a row is the statement that it plays, so a menu also teaches the language of
- * scenarios.  statement_validate() decides which statements what is under test can have; the code
- * here only leaves out those that would change nothing now. */
+ * Each row's name is the statement that it runs, so the menu also teaches the scenario language.
+ * statement_validate() decides what the subject supports; this file only omits statements that
+ * would have no effect now.
+ */
 #include "tui/pages/menu_faults.h"
 
 #include <string.h>
@@ -23,7 +24,7 @@
 #include "tui/pages/page_prompt.h"
 #include "tui/subject_tui.h"
 
-/* These come last. */
+/* Listed last. */
 #define LINK_FAMILIES (1u << FAMILY_LINK | 1u << FAMILY_NETWORK)
 
 static void on_choice(struct dashboard *d, const struct menu *menu) {
@@ -36,7 +37,7 @@ static void on_choice(struct dashboard *d, const struct menu *menu) {
         prompt_begin(d, line);
 }
 
-/* Would the statement do something now? */
+/* Returns true if the statement would have an effect now. */
 static bool has_effect(const struct view *view, const struct text *line) {
     struct statement statement;
     struct statement_error error;
@@ -75,7 +76,7 @@ void fault_menu_offer_prompt(const struct fault_menu *menu, const char *line, co
     menu_add(menu->rows, line, help);
 }
 
-/* Offers what ends the faults that the selected node has. */
+/* Offers repairs for the selected node's faults. */
 static void offer_repairs(const struct fault_menu *menu) {
     fault_menu_offer(menu, "plug {target}", "its cable is plugged in again");
     if (set_has(menu->view->state->partly_down, menu->node))
@@ -88,7 +89,7 @@ static void offer_repairs(const struct fault_menu *menu) {
         fault_menu_offer(menu, "clock {target} resync", "its clock shows the true time again");
 }
 
-/* Offers those of the subject's own commands that need nothing but a node. */
+/* Offers the subject-specific commands that take only a node. */
 static void offer_subject_commands(const struct fault_menu *menu) {
     const struct command_info *row = subject_trace_of(menu->view->header.subject)->commands;
     for (; row != NULL && row->word != NULL; row++) {

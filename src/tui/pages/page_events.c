@@ -31,7 +31,7 @@
 
 enum { TIME_COLS = 8, TEXT_COL = 11, LINE_BYTES = 320 };
 
-static uint64_t last_line_count; /* the view's count of lines at the last frame */
+static uint64_t last_line_count; /* the view's line count at the last frame */
 
 /* Adds the description of a line.  A message is described once for all its receivers.  The
  * built-in election's messages are listed only when a node bypasses the ring. */
@@ -47,8 +47,8 @@ static void add_line(const struct view *view, const struct view_line *line, stru
     }
 }
 
-/* Does the line match the filter?  A filter matches any part of a line, in any case; but a
- * single capital names a node, and so matches only that capital. */
+/* Returns true if the line contains `filter`, ignoring case.  A single capital letter names a node
+ * and is matched exactly. */
 static bool matches(const struct view *view, const struct view_line *line, const char *filter) {
     struct text text = text_local(LINE_BYTES);
     add_line(view, line, &text);
@@ -76,7 +76,7 @@ static struct event_list events_matching(const struct view *view, const char *fi
     return list;
 }
 
-/* Is this line's event one of those that make up the picked step of the story? */
+/* Returns true if the line's event belongs to the selected incident step. */
 static bool is_in_selected_step(const struct dashboard *d, const struct view_line *line) {
     if (!d->incident_cursor.is_selected || line->event.seq == 0)
         return false;
@@ -97,13 +97,12 @@ static struct short_text time_of(int64_t t_us) {
 static int draw_entry(const struct view *view, const struct view_line *line, struct rect rect,
                       int row, struct cells *cells) {
     /* The time ends before TIME_COLS, and the glyph is 2 columns before the text.  `text_area`
-     * begins one column early, for the margin of draw_lines(). */
+     * starts one column early, for the margin of draw_lines(). */
     const struct rect text_area = { rect.row, rect.col + TEXT_COL - 1, rect.rows,
                                     rect.cols - TEXT_COL + 1 };
     const struct glyph glyph = subject_glyph(view->header.subject, &line->event);
     const bool colours_text = glyph.style == STYLE_BAD || glyph.style == STYLE_TITLE ||
-                              glyph.style == STYLE_LEADER ||
-                              glyph.style == STYLE_DIM; /* these also colour the words */
+                              glyph.style == STYLE_LEADER || glyph.style == STYLE_DIM;
     struct text text = text_local(LINE_BYTES);
     add_line(view, line, &text);
     if (line->repeat_count > 1)
@@ -119,8 +118,8 @@ static int draw_entry(const struct view *view, const struct view_line *line, str
     return draw_wrapped_rows(text.data, text_area.cols - 2);
 }
 
-/* Draws the list without its `back` newest lines, from the bottom up; if there are few, they
- * start at the top.  The times of the picked step's events are highlighted. */
+/* Draws the list from the bottom up, without its `back` newest lines.  A short list starts at the
+ * top.  Highlights the times of the selected step's events. */
 static void draw_list(const struct dashboard *d, const struct event_list *list, int back,
                       struct rect rect, struct cells *cells) {
     /* Find the row below the newest line. */
@@ -133,7 +132,7 @@ static void draw_list(const struct dashboard *d, const struct event_list *list, 
     for (int i = back; i < list->count && row > 0; i++) {
         row -= draw_entry(list->view, list->line[i], rect, 0, NULL);
         draw_entry(list->view, list->line[i], rect, row, cells);
-        /* The picked step is of d->view, not of a second cluster that is shown beside it. */
+        /* The selected step belongs to the main cluster only. */
         if (list->view == d->view && is_in_selected_step(d, list->line[i]))
             cells_set_reverse(cells, rect, row, 0, TIME_COLS + 1, true);
     }
@@ -151,26 +150,26 @@ void events_draw(const struct dashboard *d, const struct view *view, struct rect
     draw_list(d, &list, 0, rect, cells);
 }
 
-/* Draws the sheet.  Unlike other sheets it counts its `top` from the end: that is the number of
- * lines scrolled out below. */
+/* Draws the sheet.  Unlike in other sheets, `top` is the number of lines scrolled off the
+ * bottom. */
 static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     struct sheet_state *scroll_state = page_sheet_state(d, &events_page);
     const struct event_list list = events_matching(d->view, scroll_state->search.text);
     const struct rect outer = draw_narrowed(layout->body, SHEET_COLS);
-    /* Only its size is used: that inside the frame. */
+    /* Only the size is used. */
     const struct rect inner = { 0, 0, outer.rows - 2, outer.cols - 2 };
     const bool filtered = scroll_state->search.length > 0;
     struct text note = text_local(PROMPT_LINE_BYTES + 64);
 
-    /* New lines must not move old ones that are being read.  With a filter it is not known how
-     * many of them match.  If the count has gone down, as after a jump into the past, the
-     * unsigned difference is huge and is ignored. */
+    /* Keep the scroll position stable as lines arrive.  With a filter, the number of new matches is
+     * unknown.  If the count dropped, as after seeking back, the unsigned difference is huge and is
+     * ignored. */
     const uint64_t added = d->view->log_total - last_line_count;
     if (scroll_state->top > 0 && !filtered && added <= VIEW_LOG_MAX)
         scroll_state->top += (int)added;
     last_line_count = d->view->log_total;
 
-    /* It scrolls until the oldest line is at the top. */
+    /* Limit scrolling to where the oldest line is at the top. */
     int top_max = list.count;
     for (int rows = 0; top_max > 0; top_max--) {
         rows += draw_entry(d->view, list.line[top_max - 1], inner, 0, NULL);
@@ -197,7 +196,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
         line_draw(&scroll_state->search, '/', LINE_NO_ERROR, layout->message, cells);
 }
 
-/* Adds what a screen reader says: the lowest line that is shown. */
+/* Appends the lowest visible line. */
 static void describe_for_screen_reader(const struct dashboard *d, struct text *out) {
     const struct sheet_state *scroll_state = page_sheet_state(d, &events_page);
     const struct event_list list = events_matching(d->view, scroll_state->search.text);
@@ -207,7 +206,7 @@ static void describe_for_screen_reader(const struct dashboard *d, struct text *o
     add_line(d->view, list.line[scroll_state->top], out);
 }
 
-/* Scrolls the sheet to the newest event of the picked step, if any. */
+/* Scrolls the sheet to the newest event of the selected step, if any. */
 static bool open_events(struct dashboard *d) {
     last_line_count = d->view->log_total;
     /* From the oldest to the newest line, so that the newest match wins. */

@@ -1,8 +1,8 @@
-/* The sheet that answers "why?": why a node leads or does not, and why an event happened.  Of a
- * real system or a service it shows only what the node has logged.
+/* The "Why?" page: explains why a node leads or does not, and why an event happened.  For a real
+ * system or a service it shows only what the node logged.
  *
- * The answers are worked out once, when a key asks, and kept in `state`; the sheet only draws
- * them. */
+ * Explanations are computed once per key press and cached in `state`.
+ */
 
 #include <stdint.h>
 
@@ -33,23 +33,22 @@
 
 static struct {
     uint8_t node;
-    bool shows_rule;  /* the user has asked for the rule and all of its conditions */
-    int64_t shown_us; /* when it was asked */
-    size_t number;    /* of the event to ask about, too; SIZE_MAX: there is none */
+    bool shows_rule;  /* show the rule and all its conditions */
+    int64_t shown_us; /* cluster time of the query */
+    size_t number;    /* the event to explain, or SIZE_MAX */
     char title[64], cause[EXPLANATION_TEXT_BYTES], event_heading[96];
     struct explanation node_explanation, event_explanation;
 } state;
 
 static const char none_yet[] = "nothing has happened to this node yet";
 
-/* Does the trace show what caused an event?  It does not where nodes are only polled. */
+/* Returns true if the trace records the causes of events, which it does not for polled nodes. */
 static bool explains_events(const struct dashboard *d) {
     return !d->view->header.subject->is_polled;
 }
 
-/* Selects the node and works out why it leads or does not at the moment shown, and forgets the
- * event asked about before.  Of an election whose rules we do not know, it asks what the node
- * says. */
+/* Selects the node, explains its role at the displayed time, and clears the explained event.  If
+ * the election's rules are unknown, shows what the node reported. */
 static void explain_role(struct dashboard *d, uint8_t node) {
     struct text title = text_init(state.title, sizeof state.title);
     struct text cause = text_init(state.cause, sizeof state.cause);
@@ -59,7 +58,6 @@ static void explain_role(struct dashboard *d, uint8_t node) {
     state.node = node;
     state.shown_us = d->now_us;
     state.number = SIZE_MAX;
-    /* Scroll the sheet to its top. */
     page_sheet_state(d, &explanation_page)->top = 0;
     state.event_explanation.count = 0;
     if (explains_events(d))
@@ -75,8 +73,7 @@ static void explain_role(struct dashboard *d, uint8_t node) {
         text_addf(&title, "why does %s%s lead?", node_name(node), leads ? "" : " not");
 }
 
-/* Works out why event `number` happened.  Its heading says how long before or after the moment
- * of the question that was. */
+/* Explains event `number`.  The heading gives its time relative to the query. */
 static void explain_event(struct dashboard *d, size_t number) {
     const struct event event = dashboard_event(d, number);
     const int64_t apart_us = time_minus(event.t_us, state.shown_us);
@@ -86,7 +83,7 @@ static void explain_event(struct dashboard *d, size_t number) {
     struct text heading = text_init(state.event_heading, sizeof state.event_heading);
     page_sheet_state(d, &explanation_page)->top = 0;
     state.number = number;
-    /* Less than a millisecond apart is not worth a mention. */
+    /* Omit differences below a millisecond. */
     text_addf(&heading, "at %s", compact_timestamp(event.t_us).data);
     if (apart_us >= US_PER_MS)
         text_addf(&heading, ", %s later", short_time(apart_us).data);
@@ -94,7 +91,7 @@ static void explain_event(struct dashboard *d, size_t number) {
         text_addf(&heading, ", %s earlier", short_time(-apart_us).data);
 }
 
-/* Asks about the node's status, and about the last thing that happened to it. */
+/* Explains the node's role and its last event. */
 static void explain_node(struct dashboard *d, uint8_t node) {
     const size_t end = dashboard_shown_events(d);
     explain_role(d, node);
@@ -107,8 +104,7 @@ static void explain_node(struct dashboard *d, uint8_t node) {
         explain_event(d, last);
 }
 
-/* Asks why several `leaders` lead at once: about the one with the latest term, and about the
- * last violation, if there was one. */
+/* Explains a split brain: the leader with the latest term, and the last violation, if any. */
 static void explain_split_brain(struct dashboard *d, struct node_set leaders) {
     const size_t end = dashboard_shown_events(d);
     explain_role(d, state_leader(d->view->state, d->now_us));
@@ -126,7 +122,7 @@ static void explain_split_brain(struct dashboard *d, struct node_set leaders) {
     explain_event(d, at);
 }
 
-/* Chooses the first question: about a split brain if there is one, else usually about the selected
+/* Chooses the initial explanation: a split brain if there is one, else normally the selected
  * node. */
 static bool open_explanation(struct dashboard *d) {
     const struct node_set leaders = state_leaders(d->view->state, d->now_us);
@@ -138,8 +134,8 @@ static bool open_explanation(struct dashboard *d) {
     if (leaders_are_several(leaders) && d->view->header.subject->has_known_rules)
         explain_split_brain(d, leaders);
 
-    /* It is obvious why a node that is down does not lead.  The question is why its successor
-     * does, or why the node that is most likely to be next does not yet. */
+    /* If the selected node is down, explain its successor or the most likely next leader
+     * instead. */
     else if (set_count(leaders) == 1 && is_obvious)
         explain_node(d, set_first(leaders));
     else if (!set_is_empty(electors) && is_obvious)
@@ -149,7 +145,7 @@ static bool open_explanation(struct dashboard *d) {
     return true;
 }
 
-/* Adds an answer to a sheet.  Each line gets the label and style of its kind, such as a tick for a
+/* Adds an explanation to the sheet, with each line's label and style, such as a tick for a
  * condition that held. */
 static void add_in_full(const struct dashboard *d, struct sheet *sheet,
                         const struct explanation *explanation) {
@@ -164,13 +160,13 @@ static void add_in_full(const struct dashboard *d, struct sheet *sheet,
 
     for (const struct explanation_line *line = explanation->line;
          line < explanation->line + explanation->count; line++) {
-        /* Each kind has a label in ASCII, which two of them replace by a glyph where possible. */
+        /* Use glyphs instead of the ASCII labels where possible. */
         const char *label = explanation_kind_info[line->kind].label;
         if (!d->ascii && line->kind == EXPLANATION_HELD)
             label = "✓";
         if (!d->ascii && line->kind == EXPLANATION_FAILED)
             label = "✗";
-        /* The verdict takes the whole width, and a line may bring a label of its own. */
+        /* The conclusion takes the whole width.  A line may have its own label. */
         if (line->kind == EXPLANATION_SUMMARY)
             sheet_line(sheet, STYLE_TITLE, line->text);
         else if (line->label[0] != '\0')
@@ -180,8 +176,7 @@ static void add_in_full(const struct dashboard *d, struct sheet *sheet,
     }
 }
 
-/* Adds an answer about the built-in election as plain sentences.  A mark shows which of them speak
- * for what was asked, and which against. */
+/* Adds an explanation as plain sentences, marking the conditions that held or failed. */
 static void add_plain(const struct dashboard *d, struct sheet *sheet,
                       const struct explanation *full) {
     struct explanation explanation = *full;
@@ -201,7 +196,7 @@ static void add_plain(const struct dashboard *d, struct sheet *sheet,
     }
 }
 
-/* Adds the stored answers to the sheet: the cause, the node, and then the event. */
+/* Adds the cached explanations to the sheet: the cause, the node, then the event. */
 static void fill(const struct dashboard *d, struct sheet *sheet) {
     const bool is_plain = d->view->header.subject->has_known_rules && !state.shows_rule;
     void (*const add)(const struct dashboard *, struct sheet *, const struct explanation *) =
@@ -219,13 +214,12 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
     if (!explains_events(d))
         return;
 
-    /* An empty line between the two answers. */
     sheet->row++;
     sheet_line(sheet, STYLE_DIM, state.event_heading);
     add(d, sheet, &state.event_explanation);
 }
 
-/* Shows the rule behind the answers with all of its conditions, or hides it again. */
+/* Shows or hides the deciding rule and its conditions. */
 static void toggle_rule(struct dashboard *d) {
     if (!d->view->header.subject->has_known_rules) {
         status_message_error(d, "only the rules of the built-in election are known");
@@ -236,7 +230,7 @@ static void toggle_rule(struct dashboard *d) {
     page_sheet_state(d, &explanation_page)->top = 0;
 }
 
-/* Is there an event that was asked about?  If not, it tells the user so. */
+/* Returns true if an event is being explained; otherwise shows an error. */
 static bool has_event(struct dashboard *d) {
     if (!explains_events(d))
         return status_message_error(d,
@@ -245,7 +239,7 @@ static bool has_event(struct dashboard *d) {
            status_message_no_earlier(d, none_yet);
 }
 
-/* Asks about the node's previous or next event: a notable one for Left and Right, any one for
+/* Explains the node's previous or next event: notable events for Left and Right, all events for
  * comma and full stop. */
 static void step_event(struct dashboard *d) {
     const struct history *history = &d->playhead->history;
@@ -255,8 +249,8 @@ static void step_event(struct dashboard *d) {
     if (!has_event(d))
         return;
 
-    /* A forward search includes its start, so it begins one later; a backward one does not.  The
-     * search may pass the moment shown, up to the end of the history. */
+    /* A forward search includes its start, so begin one later.  The search may go past the
+     * displayed time. */
     const size_t found =
         explanation_find_event(history, state.number + forward, history->count, state.node,
                                forward ? HISTORY_FORWARD : HISTORY_BACKWARD, steps);
@@ -268,14 +262,14 @@ static void step_event(struct dashboard *d) {
         status_message_no_earlier(d, "nothing earlier happened to this node");
 }
 
-/* Asks about the node that the key names or steps to. */
+/* Explains the node that the key selects. */
 static void step_node(struct dashboard *d) {
     uint8_t node = d->selected;
     if (key_to_node(d, &node))
         explain_node(d, node);
 }
 
-/* Closes the sheet and shows the cluster at the time of the event that was asked about. */
+/* Closes the sheet and seeks to the explained event. */
 static void seek_to_event(struct dashboard *d) {
     if (!has_event(d))
         return;

@@ -1,4 +1,4 @@
-/* The page of `:help`: one list of words, commands and statements, which can be searched. */
+/* The `:help` page: a searchable list of terms, commands and statements. */
 #include "tui/pages/page_glossary.h"
 
 #include <string.h>
@@ -31,10 +31,10 @@
 
 enum { NARROW_COLS = 60 }; /* below this, the labels get less space */
 
-/* A help sheet that is being filled: how many entries were offered, and how many of them match. */
+/* State while the sheet is filled. */
 struct help {
     struct sheet *sheet;
-    const char *heading; /* written with the first entry below it that matches */
+    const char *heading; /* pending; written before the next matching entry */
     int entries, found;
 };
 
@@ -56,8 +56,8 @@ static void add_entry(struct help *help, const char *label, enum style style, co
     sheet_add(help->sheet, style, label, STYLE_PLAIN, text);
 }
 
-/* Adds an entry for a word of the `:` line as "SYNTAX: text", with the syntax only if it says
- * more than the word. */
+/* Adds an entry for a prompt command as "SYNTAX: text", omitting the syntax if it is just the
+ * word. */
 static void add_syntax(struct help *help, const char *word, const char *syntax, const char *text) {
     add_entry(help, word, STYLE_KEY,
               text_equal(syntax, word) ? text : text_temp("%s: %s", syntax, text));
@@ -80,18 +80,17 @@ static void add_prose(const struct dashboard *d, struct help *help, const char *
     help->heading = NULL;
 }
 
-/* Adds an entry for each safety or liveness property that concerns this run: how it was
- * violated, why it cannot be judged, or that it holds so far. */
+/* Adds an entry for each property that applies to this run: how it was violated, why it cannot be
+ * checked, or that it holds so far. */
 static void add_properties(const struct dashboard *d, struct help *help) {
     const struct trace_header *header = &d->view->header;
-    /* why[] has for each property the reason why it cannot be judged so far. */
     const struct unchecked unchecked = monitor_unchecked(&d->session->monitor, d->now_us);
     help->heading = "What is checked";
 
     for (enum property i = 0; i < PROPERTY_COUNT; i++) {
         const char *title = property_title(i);
-        /* first_us is the time of the first violation, or TIME_PAST.  UNCHECKED_NONE means that it
-         * was judged or does not apply; the last test tells these apart. */
+        /* UNCHECKED_NONE means that the property was checked or does not apply; the last test
+         * distinguishes these. */
         if (d->view->property[i].first_us != TIME_PAST)
             add_entry(help, "violated", STYLE_BAD, d->view->property[i].detail);
         else if (unchecked.reason[i] != UNCHECKED_NONE)
@@ -131,8 +130,8 @@ static void add_prompt_commands(const struct dashboard *d, struct help *help) {
     }
 }
 
-/* Fills the sheet.  Where the election's rules are unknown, the properties that are checked take
- * the place of its words. */
+/* Fills the sheet.  For subjects other than the built-in election, lists the checked properties
+ * instead of the election's terms. */
 static void fill(const struct dashboard *d, struct sheet *sheet) {
     struct help help = { .sheet = sheet };
     add_prose(d, &help, "numbers");

@@ -1,9 +1,9 @@
-/* The page of `:help`, which explains words, commands and statements. */
+/* The `:help` page, a glossary of terms, commands and statements. */
 #pragma once
 
 #include <stdbool.h>
 
 #include "tui/model/dashboard.h"
 
-/* Opens it with only the lines that contain `search`.  Returns true. */
+/* Opens the glossary, filtered by `search`.  Always returns true. */
 bool glossary_open(struct dashboard *d, const char *search);

@@ -1,8 +1,9 @@
-/* The help: one screen with the keys that work on the page below it.
+/* The help page: one screen with the keys of the page below it.
  *
- * The keys come from their tables.  The prose is in assets/dashboard-help.txt, which is
- * compiled in as `dashboard_help`.  There a section begins with "[name: kind of run]" and ends with
- * an empty line; each line is "STYLE label | text". */
+ * The keys come from the key tables.  The text is in assets/dashboard-help.txt, compiled in as
+ * `dashboard_help`.  A section there starts with "[name: kind of run]" and ends with an empty line;
+ * each line is "STYLE label | text".
+ */
 #include "tui/pages/page_help.h"
 
 #include <string.h>
@@ -28,7 +29,8 @@
 
 enum { HELP_COLS = 80, LABEL_COLS = 11, COLUMN_COLS = 38 };
 
-/* Returns the first line of the section for this kind of run, or else of that for all, or NULL. */
+/* Returns the first line of the section for this kind of run, else of the general section, else
+ * NULL. */
 static const char *find_section(const struct builtin *file, const char *name, const char *kind) {
     const char *at = strstr(file->bytes, text_temp("[%s: %s]\n", name, kind));
     if (at == NULL)
@@ -64,7 +66,7 @@ bool help_next_line(const char **at, struct help_line *out) {
     if (strcspn(*at, "\n") == 0)
         return false;
 
-    /* The first word names the style; `label` holds it for the moment. */
+    /* The first word names the style; `label` is used as a temporary. */
     read_until(at, " \n", out->label);
     for (out->style = 0; !text_equal(styles[out->style], out->label);)
         ENSURE(++out->style < STYLE_COUNT);
@@ -73,7 +75,6 @@ bool help_next_line(const char **at, struct help_line *out) {
     read_until(at, "|\n", out->label);
     *at += strspn(*at, " ");
     read_until(at, "\n", out->text);
-    /* Step over the newline. */
     (*at)++;
     return true;
 }
@@ -121,8 +122,8 @@ static void add_in_columns(struct sheet *sheet, const struct key *const *keys, i
         add_key(i < rows ? sheet : &right, keys[i]);
 }
 
-/* Adds the keys that work on this page.  Its own come first, with a row each.  The shared ones
- * stand in two columns if there is space. */
+/* Adds the keys that work on `page`: its own first, one per row, then the shared keys, in two
+ * columns if there is space. */
 static void add_keys(const struct dashboard *d, const struct page *page, struct sheet *sheet) {
     const struct key *keys[KEYS_MAX], *in_columns[KEYS_MAX];
     const int count = keymap_of_page(d->page_set, page, keys);
@@ -145,7 +146,7 @@ static void add_keys(const struct dashboard *d, const struct page *page, struct 
 
 /* ---- the page ---- */
 
-/* Returns the page on which the help was opened.  Nothing ever lies on top of the help. */
+/* Returns the page below the help, which is always the top page. */
 static const struct page *page_below(const struct dashboard *d) {
     return d->overlay_count > 1 ? d->overlay[d->overlay_count - 2] : page_full(d);
 }
@@ -178,7 +179,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     };
     sheet_draw(d, &help_page, &sheet);
 
-    if (d->status_message[0] != '\0') /* its row may be covered, so it goes on the frame */
+    if (d->status_message[0] != '\0') /* the message row may be covered, so draw it on the frame */
         draw_text_truncated(cells, sheet.outer, sheet.outer.rows - 1, 2, sheet.outer.cols - 4,
                             d->status_is_error ? STYLE_ERROR : STYLE_KEY,
                             text_temp(" %s ", d->status_message));
@@ -193,7 +194,7 @@ const struct page help_page = {
     .title = "This help",
     .kind = PAGE_SHEET,
     .passes_fault_keys = true,
-    .key = { .label = "?" }, /* it works on every page, so its row is among the shared keys */
+    .key = { .label = "?" }, /* bound among the global keys, since it works on every page */
     .keys = keys,
     .fill = fill,
     .draw = draw,

@@ -1,4 +1,4 @@
-/* The help of the dashboard. */
+/* The dashboard's help page, and access to its text. */
 #pragma once
 
 #include <stdbool.h>
@@ -16,7 +16,7 @@ struct help_line {
     char label[HELP_TEXT_BYTES], text[HELP_TEXT_BYTES];
 };
 
-/* Where the section of this name begins, for d's kind of run; "" if there is none. */
+/* Returns the start of section `name` for the current kind of run, or "". */
 const char *help_section(const struct dashboard *d, const char *name);
-/* Reads the line at *at and moves on.  False: the section ends there. */
+/* Parses the line at *at and advances *at.  Returns false at the end of the section. */
 bool help_next_line(const char **at, struct help_line *out);

@@ -18,7 +18,7 @@
 
 static struct {
     const struct node_job *kind;
-    void *job;  /* owned; it lasts as long as the sheet is open */
+    void *job;  /* owned; lives while the sheet is open */
     int status; /* negative while it runs */
     char title[48];
 } state;
@@ -51,11 +51,10 @@ static const struct page job_page = {
 
 bool job_start(struct dashboard *d, const char *line) {
     const struct node_job *kind = subject_tui_of(d->view->header.subject)->job;
-    /* Clearing that bit makes a letter a capital.  Any other character gives a number that is
-     * too large for a node, and fails the test in `has_node`. */
-    const uint8_t node = (uint8_t)((line[0] & ~('a' - 'A')) - 'A'); /* in either case */
-    /* reason begins as the general reason why no key can act on the cluster, or NULL; the more
-     * specific reasons below replace it.  A node's name is a single letter. */
+    /* Clearing the bit makes a letter upper case.  Any other character gives an out-of-range node,
+     * which is rejected below. */
+    const uint8_t node = (uint8_t)((line[0] & ~('a' - 'A')) - 'A');
+    /* The more specific reasons below override the general one. */
     const char *command = line + strcspn(line, " "), *reason = dashboard_readonly_reason(d);
     const bool has_node = command == line + 1 && node < d->view->nodes;
     struct err_info info;

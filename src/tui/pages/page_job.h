@@ -5,6 +5,6 @@
 
 #include "tui/model/dashboard.h"
 
-/* Takes the line after the word of the job, which the subject must have.  Returns false if that is
- * malformed; the answer says how. */
+/* Starts the subject's job, which must exist; `line` holds the arguments.  Shows the usage and
+ * returns false if they are malformed. */
 bool job_start(struct dashboard *d, const char *line);

@@ -1,7 +1,5 @@
-/* The main page: the ring, and in its middle a headline and the story of the last incident.
- *
- * With two worlds, a second cluster with other settings gets the same faults and is drawn beside
- * the first. */
+/* The main page: the ring, with a headline and the last incident in its middle.  In compare mode,
+ * the comparison cluster is drawn next to the main one. */
 
 #include <string.h>
 
@@ -42,7 +40,7 @@
 #include "tui/widgets/page.h"
 #include "tui/widgets/touch.h"
 
-/* ---- the story ---- */
+/* ---- the incident summary ---- */
 
 /* Returns the style of a step's glyph. */
 static enum style step_style(const struct incident_step *step) {
@@ -62,18 +60,19 @@ static struct short_text format_offset(int64_t us) {
                            : short_format("+%lldh", seconds / 3600);
 }
 
-/* Draws the story, one step a row: the seconds since the first row, a glyph and the text.
- * Steps after the moment shown are dim, and the picked one is highlighted. */
+/* Draws the incident summary, one step per row: the time offset, a glyph and the text.  Steps after
+ * the displayed time are dim, and the selected step is highlighted. */
 static void draw_incident(const struct scene *self, struct rect rect) {
     enum { GLYPH_COL = 5, TEXT_COL = 7, SENTENCE_COLS = 42 };
-    const bool is_main = self->view == self->d->view; /* only the first world can be gone back in */
+    /* Only the main cluster's steps are selectable. */
+    const bool is_main = self->view == self->d->view;
     const struct incident incident = is_main
                                          ? last_incident_shown(self->d)
                                          : last_incident_of_view(self->d, self->view, self->now_us);
     const int selected =
         is_main && self->d->incident_cursor.is_selected ? self->d->incident_cursor.step : -1;
 
-    /* Steps are left out if there are more than rows.  index[] has their places in `incident`. */
+    /* Drop steps that do not fit.  index[] maps each row to its step in `incident`. */
     int index[INCIDENT_STEPS_MAX];
     const struct incident shown = incident_condense(&incident, rect.rows, selected, index);
     const int64_t from_us =
@@ -87,14 +86,13 @@ static void draw_incident(const struct scene *self, struct rect rect) {
         const bool is_future = step->t_us > self->now_us;
         struct text text = text_local(INCIDENT_SENTENCE_BYTES);
 
-        /* The brief form is for columns too few for the whole sentence. */
         incident_step_describe(step, rect.cols < SENTENCE_COLS ? INCIDENT_BRIEF : INCIDENT_SHORT,
                                &text);
         cells_begin_clickable(self->cells, is_main ? CLICK_STEP : CLICK_NOTHING, (uint32_t)at);
         draw_text_right(self->cells, times, row, times.cols, STYLE_DIM,
                         format_offset(step->t_us - from_us).data);
 
-        /* A sentence that is too long for its place takes that of the glyph, too. */
+        /* A long sentence also uses the glyph's column. */
         if (step->kind == INCIDENT_SECOND_LEADER && rect.cols < SENTENCE_COLS) {
             draw_text_truncated(self->cells, rect, row, GLYPH_COL, rect.cols,
                                 is_future ? STYLE_DIM : step_style(step), text.data);
@@ -112,13 +110,14 @@ static void draw_incident(const struct scene *self, struct rect rect) {
     }
 }
 
-/* Draws some keys to try, until the first key is pressed.  They take the place of the story, and of
- * as many lines of the headline as they need.  Returns how many lines of it may still be drawn, or
- * -1 if no keys were drawn. */
+/* Draws the suggested keys until the first key press, in place of the incident summary and, if
+ * needed, part of the headline.  Returns the number of headline lines left, or -1 if nothing was
+ * drawn. */
 static int draw_suggested_keys(const struct scene *self) {
     enum { TEXT_COL = 4, COLS = 25 };
     const struct subject *subject = self->state->subject;
-    /* The course is about the built-in election, so nodes that keep logs offer those instead. */
+    /* The course covers only the built-in election, so for nodes with logs suggest the log
+     * instead. */
     const bool has_logs = dashboard_has_logs(self->d);
     const char *const lines[][2] = {
         { "K", text_temp("kill the %s", subject_phrase(subject, PHRASE_LEADER)) },
@@ -135,8 +134,8 @@ static int draw_suggested_keys(const struct scene *self) {
         touch_is_on())
         return -1;
 
-    /* On a narrow ring there are panels between the headline and the story.  Otherwise the keys may
-     * move up, until only one line of the headline and an empty row are left above them. */
+    /* On a narrow ring, panels lie between the headline and the incident summary.  Otherwise the
+     * keys may move up until one headline line and an empty row remain above them. */
     const bool adjoins = incident.row == headline.row + headline.rows + 1;
     const int raised =
         adjoins ? clamp((int)COUNT_OF(lines) - incident.rows, 0, headline.rows - 1) : 0;
@@ -157,15 +156,14 @@ static int draw_suggested_keys(const struct scene *self) {
 
 /* ---- one ring ---- */
 
-/* Draws the scene on a screen too small for the ring: the headline in one row, a row for each
- * node, then the story.  `headline` has one line after another, and is split in place; `style`
- * is that of its first line. */
+/* Draws the scene as a list, for screens too small for the ring: the headline, a row per node, then
+ * the incident summary.  `headline` is newline-separated and is split in place; `style` applies to
+ * its first line. */
 static void draw_list(const struct scene *self, char *headline, enum style style) {
     const struct rect rect = self->rect;
     const int spare = rect.rows - self->view->nodes;
-    /* After a margin of one column, add lines while they fit behind a separator of 3.  Every
-     * line ends with a newline, so strsep() returns "" after the last, before it could return
-     * NULL. */
+    /* Add lines while they fit, after a one-column margin and three-column separators.  Every line
+     * ends with a newline, so strsep() returns "" before it can return NULL. */
     for (int i = 0, col = 1; spare > 0 && i < HEADLINE_LINES; i++) {
         const char *line = strsep(&headline, "\n");
         if (line[0] == '\0' || (i > 0 && col + 3 + text_columns(line) > rect.cols))
@@ -178,14 +176,13 @@ static void draw_list(const struct scene *self, char *headline, enum style style
     int row = spare > 0 ? 1 : 0;
     for (uint8_t node = 0; node < self->view->nodes; node++)
         panel_draw_row(self, node, scene_rect(self, (struct rect){ row++, 0, 1, rect.cols }));
-    /* The story needs 2 rows besides the headline's and an empty one.  It has a margin of one
-     * column on each side. */
+    /* The incident summary needs 2 rows in addition to the headline and an empty row. */
     if (spare >= 4)
         draw_incident(self,
                       scene_rect(self, (struct rect){ row + 1, 1, spare - 2, rect.cols - 2 }));
 }
 
-/* Adds the subject's lines of the headline and the usual ones.  Returns the style of the first. */
+/* Appends the subject's headline and the standard one.  Returns the style of the first line. */
 static enum style describe_headline(const struct scene *self, struct text *out) {
     if (!state_is_ready(self->state)) {
         text_addf(out, "starting\nfor %s\n", panel_format_time(self->now_us).data);
@@ -203,8 +200,8 @@ static enum style describe_headline(const struct scene *self, struct text *out) 
     return has_subject_headline ? subject_style : default_style;
 }
 
-/* Draws one cluster: links, headline, story, events, messages and panels, and below them the
- * subject's bars and the four numbers. */
+/* Draws one cluster: links, headline, incident summary, events, messages, panels, bars and
+ * metrics. */
 static void draw_scene(const struct scene *self) {
     const struct dashboard *d = self->d;
     const struct ring_layout *layout = &self->layout;
@@ -240,7 +237,7 @@ static void draw_scene(const struct scene *self) {
         panel_draw(self, node);
 }
 
-/* Records where the nodes of the first cluster are, for the arrow keys. */
+/* Records the positions of the main cluster's nodes, for the arrow keys. */
 static void record_positions(struct dashboard *d, const struct scene *scene) {
     for (uint8_t node = 0; node < scene->view->nodes; node++) {
         const struct rect place = scene->layout.fits ? scene->layout.panel[scene_place(scene, node)]
@@ -250,10 +247,10 @@ static void record_positions(struct dashboard *d, const struct scene *scene) {
     }
 }
 
-/* ---- two worlds ---- */
+/* ---- compare mode ---- */
 
-/* Draws in `row` what became of the write of the imagined client on one side of a partition, in
- * brief if the sentence is too long.  Draws nothing if there is no such client. */
+/* Draws the outcome of the simulated client's write on one side of a partition, abbreviated if
+ * necessary.  Draws nothing if there is no such client. */
 static void draw_client(const struct side_client *client, struct rect rect, int row,
                         struct cells *cells) {
     static const struct {
@@ -279,12 +276,12 @@ static void draw_client(const struct side_client *client, struct rect rect, int 
                         text_columns(full) <= rect.cols ? full : brief);
 }
 
-/* Draws below one of two clusters what the faults have cost: what became of its clients' writes in
- * the first `clients` rows, and the four numbers in the others. */
+/* Draws the impact of the faults below a cluster: client writes in the first `clients` rows, and
+ * the metrics in the rest. */
 static void draw_impact(const struct scene *self, struct rect rect, int clients) {
-    draw_erase(self->cells, rect); /* on a tiny screen the list of nodes reaches into it */
+    draw_erase(self->cells, rect); /* on a tiny screen the node list overlaps it */
 
-    /* A subject's own count replaces the imagined clients on the first two sides of a partition. */
+    /* A subject's own count replaces the simulated clients. */
     const struct bar_count *total = &self->bars.total;
     if (clients > 0)
         draw_text_truncated(self->cells, rect, 0, 0, rect.cols, total->style, total->text);
@@ -295,18 +292,18 @@ static void draw_impact(const struct scene *self, struct rect rect, int clients)
         self, (struct rect){ rect.row + clients, rect.col, rect.rows - clients, rect.cols });
 }
 
-/* Draws two worlds side by side, or one above the other on a narrow, tall screen.  Each has a
- * row of status above it and its costs below; they also take over the screen's status line. */
+/* Draws both clusters side by side, or stacked on a narrow, tall screen.  Each has a status row
+ * above it, replacing the screen's status line, and its impact below. */
 static void draw_comparison(struct dashboard *d, const struct layout *layout, struct cells *cells) {
-    enum { SIDE_BY_SIDE_COLS = 70, METRICS_COLS = 76 /* for all four in one row */ };
-    /* The + 1 is the status row.  The 5 columns are two margins, and the divider with a blank on
-     * each side.  A stacked world needs a row for each node, its status and its costs. */
+    enum { SIDE_BY_SIDE_COLS = 70, METRICS_COLS = 76 /* all four metrics fit in one row */ };
+    /* The + 1 is the status row.  The 5 columns are two margins and the padded divider.  A stacked
+     * cluster needs a row per node, plus status and impact. */
     const int cols = layout->body.cols, rows = layout->body.rows + 1, top = layout->status.row;
     const int half = (cols - 5) / 4 * 2; /* an even width, without margins and the divider */
-    const int upper = (rows - 1) / 2;    /* the height of a world if they are stacked */
+    const int upper = (rows - 1) / 2;    /* height of a stacked cluster */
     const int nodes = d->view->nodes;
     const bool stacked = cols < SIDE_BY_SIDE_COLS && upper >= nodes + 2;
-    /* Rows for the clients: one for a subject's own count, or one for each imagined client. */
+    /* One row for a subject's own count, or one per simulated client. */
     const int clients = d->view->header.subject->runs_in_real_time ? 1 : SIDE_CLIENTS;
     draw_erase(cells, layout->status);
 
@@ -317,8 +314,8 @@ static void draw_comparison(struct dashboard *d, const struct layout *layout, st
         if (stacked)
             rect = (struct rect){ right ? top + upper + 1 : top, 1, upper, cols - 2 };
 
-        /* The nodes come first, with the status and a headline.  Then the costs get one row for the
-         * numbers, the rows of the clients, and a second row for the numbers. */
+        /* Rows go first to the nodes, status and headline, then to one row of metrics, the clients,
+         * and a second row of metrics. */
         const int spare = rect.rows - nodes - 2;
         const int client_rows = spare > clients ? clients : 0;
         const int metric_rows = spare - client_rows >= 2 && rect.cols < METRICS_COLS ? 2 : 1;
@@ -327,7 +324,7 @@ static void draw_comparison(struct dashboard *d, const struct layout *layout, st
         scene_compute(&scene, d, cluster, ring, cells);
         if (cluster == COMPARISON_FIRST)
             record_positions(d, &scene);
-        /* The status row takes in the margins, as it keeps its own. */
+        /* The status row includes the margins, since it adds its own. */
         status_draw_cluster(&scene, (struct rect){ rect.row, rect.col - 1, 1, rect.cols + 2 });
         draw_scene(&scene);
         draw_impact(&scene, (struct rect){ ring.row + ring.rows, rect.col, impact_rows, rect.cols },
@@ -344,9 +341,8 @@ static void draw_comparison(struct dashboard *d, const struct layout *layout, st
 
 /* ---- the page and its keys ---- */
 
-/* Draws the page, with one world or two. */
 static void main_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
-    /* A step of the story stays picked only until the user returns to the present. */
+    /* Returning to the present clears the selected step. */
     if (!d->playhead->is_past)
         d->incident_cursor.is_selected = false;
 
@@ -363,7 +359,7 @@ static void main_draw(struct dashboard *d, const struct layout *layout, struct c
     draw_scene(&scene);
 }
 
-/* Handles Esc, which leaves one thing at a time: the past, the picked step, the playing
+/* Handles Esc, which leaves one thing at a time: the past, the selected step, the running
  * scenario. */
 static void key_leave(struct dashboard *d) {
     if (d->playhead->is_past && d->is_live)
@@ -377,7 +373,7 @@ static void key_leave(struct dashboard *d) {
                             display_can_quit() ? "; q quits" : "");
 }
 
-/* Goes to the step of the story that was clicked.  Returns false if the click was elsewhere. */
+/* Seeks to the clicked incident step.  Returns false if the click was elsewhere. */
 static bool main_click(struct dashboard *d, struct click click) {
     if (click.target != CLICK_STEP)
         return false;

@@ -1,7 +1,5 @@
-/* A list to choose from, on a sheet over the page.  Each row has a name and a help text; the
- * cursor, menu->at, stops only at choices, not at notes or headings.  One menu is open at a
- * time.  A menu with a `fill` function can be searched, and is filled again as the search
- * changes.  On a touch screen each row is high enough for a finger. */
+/* Draws menus and handles their keys.  Only one menu is open at a time.  A searchable menu is
+ * refilled as the search changes.  On a touch screen the rows are taller. */
 #include "tui/pages/page_menu.h"
 
 #include "core/base/require.h"
@@ -26,7 +24,7 @@ enum {
     NAME_COLS_MIN = 16, /* the column of names shrinks to this, if that shows more help */
     LIST_ROWS_MIN = 2,
     TOUCH_ROWS = 3,  /* the height of a menu's row on a touch screen */
-    SEARCH_COL = 11, /* of the typed text, behind "search /" in the title */
+    SEARCH_COL = 11, /* column of the typed text, after "search /" in the title */
 };
 
 static struct {
@@ -69,8 +67,9 @@ struct menu_row *menu_add(struct menu *self, const char *name, const char *help)
 
 struct menu_layout {
     struct rect outer;
-    int name_cols, help_cols;   /* help_cols 0: no space beside the names */
-    int list_rows, detail_rows; /* detail: a line, and the whole help of the row under the cursor */
+    int name_cols, help_cols; /* help_cols 0: no space beside the names */
+    /* The detail area has a separator and the current row's full help. */
+    int list_rows, detail_rows;
 };
 
 /* Returns by how many columns a long name pushes its help to the right. */
@@ -78,13 +77,14 @@ static int overhang(const struct menu_layout *layout, const struct menu_row *row
     return clamp(text_columns(row->name) - layout->name_cols, 0, layout->help_cols);
 }
 
-/* Works out the size and place of the menu, its two columns, and the rows of the list and of the
- * detail below it.  A menu that is not searchable is only as high as needed, and centred. */
+/* Computes the menu's position, columns, and list and detail heights.  A menu without a search is
+ * only as tall as needed, and centred. */
 static struct menu_layout lay_out(const struct layout *layout) {
     struct menu_layout out = { .outer = draw_narrowed(layout->body, MENU_COLS) };
-    /* The frame takes a column on each side, and likewise 2 rows below. */
+    /* The frame takes one column on each side. */
     const int cols = out.outer.cols - 2;
-    if (state.fill != NULL) { /* a long list: everything between the title and the answers */
+    /* A long list: use all rows from the status line to the message line. */
+    if (state.fill != NULL) {
         out.outer.row = layout->status.row;
         out.outer.rows = layout->message.row - layout->status.row;
     }
@@ -94,7 +94,6 @@ static struct menu_layout lay_out(const struct layout *layout) {
         if (text_columns(menu->row[i].help) > longest_help)
             longest_help = text_columns(menu->row[i].help);
 
-        /* The column of names is at most as wide as the longest. */
         const int width = text_columns(menu->row[i].name);
         if (width > out.name_cols)
             out.name_cols = width;
@@ -111,7 +110,7 @@ static struct menu_layout lay_out(const struct layout *layout) {
         out.help_cols += moved;
     }
 
-    /* the detail is as high as the longest help that is cut off in the list */
+    /* The detail area must fit the longest help that the list truncates. */
     for (int i = 0; i < menu->count; i++) {
         const char *help = menu->row[i].help;
         const int rows = text_columns(help) > out.help_cols - overhang(&out, &menu->row[i])
@@ -128,7 +127,7 @@ static struct menu_layout lay_out(const struct layout *layout) {
         out.outer.rows = rows_needed;
     }
 
-    /* The list keeps LIST_ROWS_MIN rows, if there are so many; the detail gives way. */
+    /* Shrink the detail area to keep LIST_ROWS_MIN rows of the list. */
     const int rows = out.outer.rows - 2;
     out.list_rows =
         clamp(rows - out.detail_rows, rows < LIST_ROWS_MIN ? rows : LIST_ROWS_MIN, rows);
@@ -136,15 +135,15 @@ static struct menu_layout lay_out(const struct layout *layout) {
     return out;
 }
 
-/* Draws a row of the menu into `rect`, which has TOUCH_ROWS: its name, then its help wrapped
- * around that, and a line below them if there is space. */
+/* Draws one row for a touch screen: its name and wrapped help, and a separator if there is
+ * space. */
 static void draw_touch_row(int index, struct rect rect, struct cells *cells) {
     const struct menu_row *row = &menu->row[index];
     const bool is_choice = row->kind == MENU_CHOICE;
     const char *gap = row->name[0] != '\0' ? " " : "";
     const char *text = text_temp("%s%s%s", row->name, gap, row->help);
 
-    /* A heading stands close to what it heads. */
+    /* Keep a heading close to the rows below it. */
     const int top = row->kind == MENU_HEADING ? 1 : 0;
     const enum style style = index == menu->cursor ? STYLE_SELECTED : STYLE_PLAIN;
     const int used = draw_lines(cells, rect, top, style, text);
@@ -158,8 +157,8 @@ static void draw_touch_row(int index, struct rect rect, struct cells *cells) {
         cells_rect_click(cells, rect, CLICK_ROW, (uint32_t)index);
 }
 
-/* Draws the menu for a touch screen, over all rows between the title and the answers.  The cursor
- * stays in the middle, so that every swipe moves the list. */
+/* Draws the menu for a touch screen, from the status line to the message line.  The cursor stays in
+ * the middle, so that every swipe moves the list. */
 static void draw_for_touch(const struct layout *layout, const char *title, struct cells *cells) {
     struct rect outer = draw_narrowed(layout->body, MENU_COLS);
     outer.row = layout->status.row;
@@ -190,8 +189,8 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
         return;
     }
 
-    /* Show the cursor and a quarter of the list's height below it.  The rows shown begin at
-     * `first`; `end` is behind the last one that must be among them. */
+    /* Keep the cursor and a quarter of the list's height below it visible.  `end` is one past the
+     * last row that must be shown. */
     const int ahead = menu->cursor + geometry.list_rows / 4 + 1;
     const int end = ahead < menu->count ? ahead : menu->count;
     const int first = end > geometry.list_rows ? end - geometry.list_rows : 0;
@@ -228,7 +227,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
                menu->row[menu->cursor].help);
 }
 
-/* Adds what a screen reader says: the row under the cursor. */
+/* Appends the row under the cursor. */
 static void describe_for_screen_reader(const struct dashboard *d, struct text *out) {
     const struct menu_row *row = &menu->row[menu->cursor];
     (void)d;

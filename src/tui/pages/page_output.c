@@ -1,5 +1,4 @@
-/* The end of what a node's program has written to stderr or to its log, as a sheet for the selected
- * node.  The panel of a program also shows the last line. */
+/* Shows the tail of the selected node's stderr or log. */
 #include "tui/pages/page_output.h"
 
 #include <stdio.h>
@@ -79,7 +78,7 @@ static const char *read_tail(const char *path, char tail[TAIL_BYTES + 1]) {
 bool output_add_tail(struct sheet *sheet, const char *path, enum style style, const char *status) {
     char bytes[TAIL_BYTES + 1], line[TAIL_BYTES];
     const char *const tail = read_tail(path, bytes);
-    /* The sheet shows its end until the user scrolls up. */
+    /* Stay at the end until the user scrolls up. */
     sheet->follows_end = true;
     if (sheet->cells == NULL)
         sheet->row++;
@@ -116,7 +115,7 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
         sheet_line(sheet, STYLE_DIM, "the node has written nothing yet");
 }
 
-/* Returns whether the sheet may open; if the nodes are no programs, it tells the user so. */
+/* Returns true if the nodes are programs; otherwise shows an error. */
 static bool open_output(struct dashboard *d) {
     return d->view->header.subject->runs_command ||
            status_message_error(

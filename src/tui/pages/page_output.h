@@ -1,4 +1,4 @@
-/* What the nodes' programs have written. */
+/* The page that shows a node's stderr or log. */
 #pragma once
 
 #include <stdbool.h>
@@ -8,9 +8,9 @@
 #include "tui/model/dashboard.h"
 #include "tui/widgets/sheet.h"
 
-/* The last line that the node's program wrote to stderr; "" if there is none.  That of a log is
- * left out: it is too long for a panel, and rarely about its role. */
+/* Returns the last line that the node wrote to stderr, or "".  Log lines are not returned, because
+ * they are too long for a panel and rarely about the role. */
 const char *output_last_line(const struct dashboard *d, uint8_t node);
-/* Fills a sheet with the end of a file, above a row of status.  Returns false if the file is
- * empty or cannot be read. */
+/* Fills a sheet with the tail of a file, above a status row.  Returns false if the file is empty or
+ * unreadable. */
 bool output_add_tail(struct sheet *sheet, const char *path, enum style style, const char *status);

@@ -31,14 +31,13 @@
 
 static uint8_t partition_group[NODES_MAX]; /* of each node; below NODES_MAX */
 
-/* The groups are still those that the dialog has suggested, and follow the leader. */
+/* True until the user edits the groups; they follow the leader meanwhile. */
 static bool is_suggested;
 
 bool partition_command(const struct dashboard *d, struct command *out) {
     if (page_on_top(d) != &partition_page)
         return false;
 
-    /* A command for no nodes in particular; its groups start empty. */
     *out = command_for(COMMAND_PARTITION, SET_EMPTY);
     /* Each pass collects the group of the first node that is left, so no group is empty. */
     for (struct node_set left = set_all(d->view->nodes); !set_is_empty(left);) {
@@ -77,12 +76,12 @@ static void suggest_groups(const struct dashboard *d) {
     set_groups(side, d->view->nodes);
 }
 
-/* The suggested partition is aimed at the leader.  Would it have to wait for one? */
+/* Returns true if the suggested partition, which targets the leader, has to wait for one. */
 static bool waits_for_leader(const struct dashboard *d) {
     return is_suggested && pending_would_wait(d);
 }
 
-/* Closes the dialog and carries out its command. */
+/* Closes the dialog and submits its command. */
 static void apply(struct dashboard *d) {
     struct command command;
     suggest_groups(d);
@@ -126,8 +125,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     }
 
     draw_erase(cells, rect);
-    /* The statement follows a margin of one column.  The meaning goes into the second row, or
-     * else 2 blanks behind the statement, up to a right margin of 1. */
+    /* The explanation goes into the second row, or else 2 blanks after the statement. */
     const int cols = cells_text(cells, rect, 0, 1, STYLE_TITLE, statement.data);
     if (rect.rows > 1)
         draw_lines(cells, rect, 1, STYLE_PLAIN, touch_hint(meaning.data).data);
@@ -136,20 +134,18 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
                             meaning.data);
 }
 
-/* Chooses the groups that the partition dialog starts with: what a lesson asks for, or the
- * groups that exist already, or else the leader with a minority.  Returns true: it always opens. */
+/* Chooses the initial groups: those that a lesson asks for, else the current ones, else the leader
+ * with a minority.  Always returns true. */
 static bool open_partition(struct dashboard *d) {
     struct cuts cuts = d->view->state->cuts;
     struct command requested[STATEMENT_COMMANDS_MAX];
     struct node_set side[NODES_MAX];
-    /* Apply the command that a lesson asks the user for to a copy of the cuts.
-     * runner_requested_commands() returns the number of such commands, and cuts_apply() ignores one
-     * that is not about links.  A heal would leave no groups to show. */
+    /* Apply a lesson's requested command to a copy of the cuts; cuts_apply() ignores commands that
+     * do not affect links.  Skip a heal, which would leave no groups to show. */
     if (runner_requested_commands(&d->session->runner, requested) > 0 &&
         requested[0].kind != COMMAND_HEAL)
         cuts_apply(&cuts, &requested[0]);
 
-    /* cuts_sides() fills in the connected groups, and returns their number. */
     is_suggested = cuts_sides(&cuts, side) == 1;
     set_groups(side, d->view->nodes);
     suggest_groups(d);

@@ -1,8 +1,9 @@
-/* The `:` line: statements of the scenario language, settings, and the dashboard's own words.
+/* The command prompt.  It accepts scenario statements, settings and the dashboard commands in
+ * prompt_commands[].
  *
- * The own words are in prompt_commands[]; each run_ function gets the `rest` of the line after its
- * word.  A function that returns false has put the mistake into the answer, and the line comes back
- * for correction with a caret at prompt.error_at. */
+ * Each run_ function gets the rest of the line after the command.  If it returns false, it has set
+ * an error message, and the prompt reopens with a caret at prompt.error_at.
+ */
 #include "tui/pages/page_prompt.h"
 
 #include <string.h>
@@ -57,26 +58,25 @@
 
 enum { HISTORY_MAX = 50 };
 
-/* It outlasts a run, for the sake of the history. */
+/* Static, so that the history persists across runs. */
 static struct {
     struct line line;
     char error[STATUS_MESSAGE_BYTES]; /* "": none */
-    int error_at;                     /* byte of the line */
+    int error_at;                     /* byte offset in the line */
     char history[HISTORY_MAX + 1]
-                [PROMPT_LINE_BYTES]; /* oldest first; behind them the unfinished line */
+                [PROMPT_LINE_BYTES]; /* oldest first, followed by the line being edited */
     int history_count, history_at;
 } prompt;
 
-/* ---- the dashboard's own words --------------------------------------------------------------- */
+/* ---- dashboard commands ---- */
 
-/* Reports a parse error, and moves the caret from the start of the parsed text to the mistake.
- * Returns false. */
+/* Reports a parse error and moves the caret to it.  Always returns false. */
 static bool report_parse_error(struct dashboard *d, const struct statement_error *error) {
     prompt.error_at += (int)error->column - 1;
     return status_message_error(d, "%s", error->message);
 }
 
-/* Carries out `restart [SETTINGS]`: starts the run again with these settings changed. */
+/* Runs `restart [SETTINGS]`. */
 static bool run_restart(struct dashboard *d, const char *rest) {
     struct settings overrides;
     struct statement_error error;
@@ -84,8 +84,8 @@ static bool run_restart(struct dashboard *d, const char *rest) {
                                                     : report_parse_error(d, &error);
 }
 
-/* Carries out `beside`: "off" closes the second cluster that runs beside this one for
- * comparison, nothing opens a menu of such worlds, and anything else describes the one to start. */
+/* Runs `beside`: "off" closes the comparison cluster, no argument opens the menu, and anything else
+ * describes the cluster to start. */
 static bool run_compare(struct dashboard *d, const char *rest) {
     struct settings overrides;
     struct statement_error error;
@@ -101,7 +101,7 @@ static bool run_compare(struct dashboard *d, const char *rest) {
     return true;
 }
 
-/* Carries out `until`, which sets or clears the condition on which the clock stops. */
+/* Runs `until`, which sets or clears the breakpoint. */
 static bool run_until(struct dashboard *d, const char *rest) {
     struct statement_error error;
     return breakpoint_command(d, rest, &error) || report_parse_error(d, &error);
@@ -111,8 +111,8 @@ static const char *theme_name(int i) {
     return theme_names[i];
 }
 
-/* Carries out `speed` or `theme`, by parsing the whole line as one of the config file.  If the
- * speed is still UINT32_MAX afterwards, the line has set the theme. */
+/* Runs `speed` or `theme` by parsing the line as a config file line.  If the speed is still
+ * UINT32_MAX afterwards, the line set the theme. */
 static bool run_preference(struct dashboard *d, const char *rest) {
     struct preferences preferences = { d->theme, UINT32_MAX };
     struct statement_error error;
@@ -175,12 +175,12 @@ bool prompt_command_at(const struct dashboard *d, int nth, struct prompt_command
     return true;
 }
 
-/* Is `word` the whole first word of the text? */
+/* Returns true if `word` is the first word of `text`. */
 static bool begins_with_word(const char *text, const char *word) {
     return strcspn(text, " ") == strlen(word) && text_starts_with(text, word);
 }
 
-/* Finds the own word that the text begins with.  Returns false if there is none. */
+/* Finds the dashboard command that `text` starts with.  Returns false if there is none. */
 static bool find_command(const struct dashboard *d, const char *text, struct prompt_command *out) {
     for (int i = 0; prompt_command_at(d, i, out); i++) {
         if (begins_with_word(text, out->word))
@@ -191,9 +191,8 @@ static bool find_command(const struct dashboard *d, const char *text, struct pro
 
 /* ---- completion ------------------------------------------------------------------------------ */
 
-/* Finds the completions for the argument of the own word `command`, of which the first `typed`
- * bytes of `rest` are before the cursor.  out->start becomes the offset in `rest` of the word to
- * complete.  `nodes` is the size of the cluster. */
+/* Finds completions for a dashboard command's argument.  The cursor is at offset `typed` in `rest`.
+ * Sets out->start to the offset in `rest` of the word to complete. */
 static void complete_argument(const struct prompt_command *command, const char *rest, size_t typed,
                               uint8_t nodes, struct completions *out) {
     /* A `start` of 0 means that the cursor is in the first word of the argument. */
@@ -202,8 +201,8 @@ static void complete_argument(const struct prompt_command *command, const char *
         if (out->start == 0)
             completion_offer(out, "off", rest, typed);
     } else if (command->run == run_compare || command->run == run_restart) {
-        /* Settings may change the number of nodes.  Names of worlds are offered only as the
-         * first word, once something of it is typed. */
+        /* Settings may change the number of nodes.  Program names are offered only for a partly
+         * typed first word. */
         completion_find(SYNTAX_SETTINGS, rest, typed, NODES_MAX, out);
         if (out->start > 0 || typed == 0)
             return;
@@ -213,15 +212,15 @@ static void complete_argument(const struct prompt_command *command, const char *
                     command->help != NULL ? command->help : "quit");
     }
 
-    /* The word of a job is followed by a node. */
+    /* A job's first argument is a node. */
     for (uint8_t i = 0; command->run == job_start && i < nodes; i++)
         completion_offer(out, node_name(i), rest, typed);
     for (int i = 0; command->name != NULL && command->name(i) != NULL; i++)
         completion_offer(out, command->name(i), rest, typed);
 }
 
-/* Finds the words that could be typed at the cursor; out->start becomes the offset in the line
- * of the word that they complete. */
+/* Finds the completions at the cursor.  Sets out->start to the offset of the word that they
+ * complete. */
 static void find_candidates(const struct dashboard *d, const struct line *line,
                             struct completions *out) {
     const char *text = line->text;
@@ -229,8 +228,8 @@ static void find_candidates(const struct dashboard *d, const struct line *line,
     struct prompt_command command;
     memset(out, 0, sizeof *out);
 
-    /* The cursor is behind an own word, so complete its argument.  complete_argument() counts from
-     * `rest`, hence the addition. */
+    /* Complete a dashboard command's argument.  complete_argument() returns an offset relative to
+     * `rest`. */
     if (find_command(d, text + begin, &command) && cursor > begin + strlen(command.word)) {
         size_t rest = begin + strlen(command.word);
         while (rest < cursor && text[rest] == ' ')
@@ -241,23 +240,23 @@ static void find_candidates(const struct dashboard *d, const struct line *line,
         return;
     }
 
-    /* Else complete a statement.  Past its first word, a line that no statement fits may be
-     * settings, which can name any node because they may change the number of nodes. */
+    /* Otherwise complete a statement.  If none matches, try settings, which may name any node
+     * because they can change the cluster size. */
     completion_find(SYNTAX_STATEMENT, text, cursor, d->view->nodes, out);
-    if (begin < out->start) { /* our words and settings only begin a line */
+    if (begin < out->start) { /* not in the first word */
         completion_offer_custom(out, &d->view->header, text, cursor);
         if (out->count == 0)
             completion_find(SYNTAX_SETTINGS, text, cursor, NODES_MAX, out);
         return;
     }
 
-    /* The cursor is in the first word: add our listed words and the settings to the statements. */
+    /* In the first word, also offer the dashboard commands and settings. */
     for (int i = 0; prompt_command_at(d, i, &command); i++) {
         if (command.help != NULL)
             completion_offer(out, command.word, text, cursor);
     }
 
-    /* `kinds` would only be in the way of `kill`, where there can be none. */
+    /* Omit `kinds` where it is unsupported, so that it does not block the completion of `kill`. */
     const bool has_kinds =
         subject_missing_feature_reason(d->view->header.subject, FEATURE_KINDS) == NULL;
     for (enum setting i = 0; i < settings_count(); i++) {
@@ -294,7 +293,6 @@ static void resolve_node_digits(const struct dashboard *d, struct line *line) {
     }
 }
 
-/* Clears the error when the line is edited. */
 static void clear_error(struct dashboard *d) {
     (void)d;
     prompt.error[0] = '\0';
@@ -340,8 +338,8 @@ static void add_to_history(void) {
     prompt.history_at = prompt.history_count;
 }
 
-/* Replaces the line by the previous or next one of the history.  The unfinished line is saved
- * behind the last, so that the user can come back to it. */
+/* Replaces the line with the previous or next history entry.  The line being edited is saved after
+ * the last entry. */
 static void recall(struct dashboard *d) {
     const int at = prompt.history_at + (d->key == CODE_UP || d->key == CONTROL('P') ? -1 : 1);
     if (at < 0 || at > prompt.history_count)
@@ -367,7 +365,7 @@ void prompt_begin(struct dashboard *d, const char *text) {
  * again. */
 static bool open_prompt(struct dashboard *d) {
     prompt_begin(d, "");
-    return false; /* it is open already */
+    return false;
 }
 
 const char *prompt_error(void) {
@@ -383,11 +381,11 @@ static void begin_expect(struct dashboard *d, const struct statement *statement)
     }
 
     status_message_info(d, "watching...");
-    ingest_events(d); /* take in the events that this has caused, before the next key */
+    ingest_events(d); /* process the resulting events before the next key */
 }
 
-/* Carries out a parsed statement at once.  It refuses those that only make sense in a scenario,
- * and those that name no node at the moment; then it returns false. */
+/* Executes a statement immediately.  Returns false for statements that work only in a scenario, or
+ * that currently match no node. */
 static bool run_statement(struct dashboard *d, const struct statement *statement) {
     struct command commands[STATEMENT_COMMANDS_MAX];
     struct statement_error error;
@@ -401,13 +399,11 @@ static bool run_statement(struct dashboard *d, const struct statement *statement
     if (statement->kind >= STATEMENT_SAY)
         return status_message_error(
             d, "this statement works only in a scenario file; use quit to leave");
-    /* If the cluster cannot be acted on, this call puts the reason into the answer. */
     if (!action_prepare(d))
         return false;
 
     add_to_history();
-    /* If begin_expect() refuses, its answer says why.  That is no mistake in the line, which
-     * therefore does not come back for correction. */
+    /* An error from begin_expect() is not a syntax error, so the prompt does not reopen. */
     if (statement->kind == STATEMENT_EXPECT) {
         begin_expect(d, statement);
         return true;
@@ -425,7 +421,7 @@ static bool run_statement(struct dashboard *d, const struct statement *statement
                                     "there is no leader at the moment, so `leader` names no node");
     if (count == 0)
         return status_message_error(d, "that names no node at the moment");
-    /* A drift beyond what the timers allow for gets a warning, but is carried out. */
+    /* A drift beyond the timers' bound is applied, with a warning. */
     if (command_warn(&commands[0], d->view->header.elect.timers.drift_ppm, &warning))
         status_message_error(d, "%s", warning.data);
 
@@ -433,8 +429,8 @@ static bool run_statement(struct dashboard *d, const struct statement *statement
     return true;
 }
 
-/* Is this line, which is no valid statement, meant as settings?  It is if it begins with the
- * word of a setting; if a command has that word too, it must also parse as settings. */
+/* Returns true if a line that is not a valid statement is meant as settings: it starts with a
+ * setting's name and, if a command has the same name, also parses as settings. */
 static bool is_settings(const char *text) {
     struct settings overrides;
     struct statement_error error;
@@ -449,7 +445,7 @@ static bool is_settings(const char *text) {
     return false;
 }
 
-/* Returns the own word that the first word of a line was probably meant to be, or NULL. */
+/* Returns the dashboard command closest to the first word of `text`, or NULL. */
 static const char *nearest_command(const struct dashboard *d, const char *text) {
     const char *typed = text_temp("%.*s", (int)strcspn(text, " "), text);
     struct prompt_command command;
@@ -461,8 +457,8 @@ static const char *nearest_command(const struct dashboard *d, const char *text) 
     return NULL;
 }
 
-/* Runs the typed line: as one of the own words, else as a statement, else as settings.  Returns
- * false if it has a mistake; then the answer says what is wrong at prompt.error_at. */
+/* Runs the typed line as a dashboard command, a statement or settings, in that order.  On an error,
+ * sets the status message and prompt.error_at, and returns false. */
 static bool run_line(struct dashboard *d) {
     char line[PROMPT_LINE_BYTES];
     struct statement statement;
@@ -498,8 +494,8 @@ static bool run_line(struct dashboard *d) {
                         &error))
         return run_statement(d, &statement);
 
-    /* It is no statement.  It may begin with a time, as in a scenario ("3s", or "+3s" after the
-     * previous step), or be settings.  If it is neither, the statement's error is reported. */
+    /* Not a statement.  It may start with a scenario time ("3s", "+3s") or be settings; otherwise
+     * report the statement's error. */
     const char *time = text + (*text == '+');
     const bool has_time = text_parse_duration(time, strcspn(time, " "), &us);
     const bool is_first_word_invalid = error.column == (uint32_t)(text - line) + 1;
@@ -516,8 +512,8 @@ static bool run_line(struct dashboard *d) {
     return run_restart(d, text);
 }
 
-/* Handles Enter: closes the prompt and runs the line.  A line with a mistake comes back to be
- * corrected, with the error moved from the answer to the prompt. */
+/* Handles Enter: closes the prompt and runs the line.  On an error, reopens the prompt with the
+ * message. */
 static void submit_line(struct dashboard *d) {
     page_close(d);
     resolve_node_digits(d, &prompt.line);
@@ -533,21 +529,20 @@ void prompt_execute(struct dashboard *d, const char *text) {
     submit_line(d);
 }
 
-/* Draws the line in the message row.  Over the footer it draws a caret with the mistake on
- * whichever side has space, or else the words that could follow. */
+/* Draws the line in the message row, and the error with its caret, or else the completions, over
+ * the footer. */
 static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     const struct rect rect = layout->footer;
     const int width = text_columns(prompt.error);
-    /* The typed text begins in column 2, behind the colon. */
+    /* The typed text starts in column 2, after the colon. */
     const int first = line_draw(&prompt.line, ':', width > 0 ? prompt.error_at : LINE_NO_ERROR,
                                 layout->message, cells);
     if (width > 0) {
         const int col = clamp(2 + prompt.error_at - first, 2, rect.cols - 2);
         draw_erase(cells, rect);
         cells_put(cells, rect, 0, col, '^', STYLE_ERROR);
-        /* One blank lies between caret and message, and the outermost columns are margins.  The
-         * message goes to the right if it fits there or that side is the wider one.  Else it
-         * ends left of the caret, or if it is too long for that starts at the margin and is cut. */
+        /* Put the message right of the caret if it fits there or that side is wider.  Otherwise put
+         * it on the left, truncated if necessary. */
         if (col + 2 + width < rect.cols || col < rect.cols / 2)
             draw_text_truncated(cells, rect, 0, col + 2, rect.cols - col - 3, STYLE_ERROR,
                                 prompt.error);

@@ -30,8 +30,8 @@ static bool is_on_menu(const struct dashboard *d) {
     return search_is_open_on(d, &menu_page);
 }
 
-/* Passes the key to the sheet below, by closing the dialog for a moment; it stays closed if the
- * key has closed that sheet.  Enter is passed only to a menu; elsewhere it just ends the typing. */
+/* Forwards the key to the sheet below by closing the dialog temporarily; it stays closed if the key
+ * closes that sheet.  Enter is forwarded only to a menu; elsewhere it just ends the input. */
 static void pass_down(struct dashboard *d) {
     const bool ends = d->key == CODE_ENTER && !is_on_menu(d);
     page_close(d);
@@ -39,8 +39,7 @@ static void pass_down(struct dashboard *d) {
         return;
 
     const struct page *sheet = page_on_top(d);
-    /* With the dialog closed, this finds the sheet's own function for the key, d->key.  It is
-     * not NULL: every sheet that can be searched handles Up and Down, and a menu also Enter. */
+    /* Never NULL: every searchable sheet handles Up and Down, and a menu also Enter. */
     keymap_find(d, d->key)->press(d);
     if (page_on_top(d) == sheet)
         page_open(d, &search_page);

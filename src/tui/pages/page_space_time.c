@@ -1,9 +1,10 @@
-/* The space-time diagram: each node has a vertical lane and time runs downwards, row_us a row.
- * Messages are lines (arrows) between lanes, leases are bars, and other events are marks.  The
- * first lane is repeated on the right, so that messages go left to right all round the ring.
+/* The space-time diagram.  Each node has a vertical lane, and time runs downwards.  Messages are
+ * arrows between lanes, leases are bars, and other events are marks.  The first lane is repeated on
+ * the right, so that messages round the ring all go left to right.
  *
- * The window is the span of time on the screen.  It follows the moment shown, unless the user has
- * held it by scrolling or by picking an event; events are known by their number in the history. */
+ * The window is the visible time span.  It follows the displayed time unless the user has pinned it
+ * by scrolling or selecting an event.
+ */
 #include <inttypes.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -47,29 +48,28 @@ enum {
     GUTTER = 10, /* "  12.340 " */
     SPACING_MIN = 3,
     SPACING_MAX = 24,
-    DETAIL_COLS = 44,   /* if the detail is right of the diagram, ... */
-    DETAIL_SPACING = 9, /* ... which it is if the lanes stay this far apart */
+    DETAIL_COLS = 44,   /* width of the detail area right of the diagram */
+    DETAIL_SPACING = 9, /* minimum lane spacing for putting the detail area there */
     TEXT_BYTES = 400,
 };
 
 static struct {
-    bool is_pinned; /* the window stays at top_us; else it follows the time that is shown */
-    bool
-        follows_newest; /* when following: do not stay at the last election while nothing happens */
+    bool is_pinned;      /* the window stays at top_us instead of following the displayed time */
+    bool follows_newest; /* when following, do not stay at the last election */
     bool shows_acks, has_selection;
     int64_t top_us;
-    int zoom;    /* steps nearer (> 0) or farther than the default */
-    size_t pick; /* number in the history */
+    int zoom;    /* steps in (> 0) or out from the default scale */
+    size_t pick; /* index in the history */
 } state;
 
-/* Where everything is, and what to draw into. */
+/* The page's geometry and drawing target. */
 struct canvas {
     const struct dashboard *d;
     struct cells *cells;
-    struct rect head, rect, detail; /* names of the lanes, the diagram, words about it */
+    struct rect head, rect, detail; /* lane names, diagram, detail area */
     int spacing;
-    int scale;                /* the default, in scales_us */
-    bool is_at_last_election; /* at the last election */
+    int scale;                /* index of the default in scales_us */
+    bool is_at_last_election; /* the window stays at the last election */
     int64_t row_us, top_us;
 };
 
@@ -79,9 +79,8 @@ static const int64_t scales_us[] = { 100,   200,   500,   1000,   2000,  5000,
                                      10000, 20000, 50000, 100000, 200000 };
 enum { SCALES = COUNT_OF(scales_us) };
 
-/* Returns the index in scales_us of the time that a row stands for before any zooming.  One and
- * a half rounds of the ring should fit into `rows`, and a heartbeat period; but a hop is at
- * least two rows high. */
+/* Returns the index in scales_us of the default time per row.  One and a half rounds and one
+ * heartbeat period should fit into `rows`, but a hop is at least two rows tall. */
 static int default_scale(const struct view *view, int rows) {
     const struct timers *timers = &view->header.elect.timers;
     /* 9 / 8: a little more than one period. */
@@ -107,7 +106,7 @@ static int64_t polled_election_us(const struct dashboard *d, int rows, int64_t r
         return d->now_us;
 
     for (uint8_t i = 0; i < cluster->elect.nodes; i++) {
-        /* changed_us, its last change of role or state, stands for the time of its election. */
+        /* The last change of role or state approximates the election time. */
         if (state_is_leader(cluster, i, d->now_us))
             us = time_max(us, cluster->node[i].changed_us);
     }
@@ -115,9 +114,8 @@ static int64_t polled_election_us(const struct dashboard *d, int rows, int64_t r
     return us + rows / 4 * row_us;
 }
 
-/* Returns the time of the last row while the window follows.  A steady leader is dull, so its
- * election stays in view; and while all wait for a vote to end, the last thing that happened
- * does. */
+/* Returns the time of the last row while the window follows.  With a steady leader its election
+ * stays in view; while all nodes wait for votes to expire, the last incident step does. */
 static int64_t last_row_us(const struct canvas *canvas) {
     const struct dashboard *d = canvas->d;
     const struct incident *incident = &d->view->incident;
@@ -126,8 +124,8 @@ static int64_t last_row_us(const struct canvas *canvas) {
     int64_t us = d->now_us;
     if (state.follows_newest || incident->count == 0)
         return us;
-    /* Once a node leads steadily, the window ends one row after it took its role.  Without a leader
-     * or any message under way, the last step of the story is put in the middle. */
+    /* With a steady leader, end one row after its election.  With no leader and no message in
+     * flight, centre the last incident step. */
     if (cluster->subject->is_polled)
         us = polled_election_us(d, canvas->rect.rows, canvas->row_us);
     else if (incident->is_over && leader != NODE_NONE)
@@ -138,8 +136,8 @@ static int64_t last_row_us(const struct canvas *canvas) {
     return time_min(us, d->now_us);
 }
 
-/* Works out where the parts of the page are and which time the window shows; `cells` stays NULL.
- * It also forgets a picked event that has dropped out of the history. */
+/* Computes the page's geometry and time window; `cells` stays NULL.  Also deselects an event that
+ * has dropped out of the history. */
 static struct canvas lay_out(const struct dashboard *d) {
     const struct history *history = &d->playhead->history;
     struct canvas canvas = { .d = d };
@@ -148,8 +146,7 @@ static struct canvas lay_out(const struct dashboard *d) {
         state.has_selection = false;
 
     screen_layout(d, &layout);
-    /* `in` is the inside of the frame: below its title row and, if it is a whole box, within its
-     * other three edges.  Its first row has the names of the lanes. */
+    /* `in` is the frame's interior.  Its first row holds the lane names. */
     const int box = layout.is_boxed && layout.body.rows > 2;
     const struct rect in = { layout.body.row + 1, layout.body.col + box, layout.body.rows - 1 - box,
                              layout.body.cols - 2 * box };
@@ -177,8 +174,7 @@ static struct canvas lay_out(const struct dashboard *d) {
     canvas.is_at_last_election = last_us < d->now_us;
     canvas.top_us = state.is_pinned ? state.top_us : last_us - (rows - 1) * canvas.row_us;
 
-    /* A young run grows downwards, and what is forgotten is not shown.  The top is rounded down to
-     * a whole row. */
+    /* Start no earlier than the history, and round down to a whole row. */
     canvas.top_us =
         time_max(canvas.top_us, history_earliest_us(history)) / canvas.row_us * canvas.row_us;
     return canvas;
@@ -193,7 +189,7 @@ static int lane_col(const struct canvas *canvas, int lane) {
     return GUTTER + lane * canvas->spacing;
 }
 
-/* Is this the column of a lane, including the repeated one on the right? */
+/* Returns true if `col` is a lane, including the repeated one. */
 static bool is_lane(const struct canvas *canvas, int col) {
     return col >= GUTTER && (col - GUTTER) % canvas->spacing == 0 &&
            col <= lane_col(canvas, canvas->d->view->nodes);
@@ -219,7 +215,7 @@ static void draw_times(const struct canvas *canvas) {
         if (seconds < (fine ? 1000 : 10000))
             text_add_int(&text, seconds);
         else
-            text_addf(&text, ":%02d", (int)(seconds % 60)); /* of the minute */
+            text_addf(&text, ":%02d", (int)(seconds % 60)); /* seconds within the minute */
         text_addf(&text, fine ? ".%04d" : ".%03d", (int)(t_us % US_PER_S / (fine ? 100 : 1000)));
         /* The gutter's last 2 columns are for the cursor's arrow and a blank. */
         draw_text_right(canvas->cells, canvas->rect, row, GUTTER - 2, STYLE_DIM, text.data);
@@ -234,7 +230,7 @@ static void draw_lane(const struct canvas *canvas, int lane) {
     const uint8_t node = d->view->header.ring[lane % d->view->nodes];
     const struct node_appearance shown = subject_node_appearance(d->view->state, node, d->now_us);
     const int col = lane_col(canvas, lane);
-    /* The caller ends the clickable part, after everything is drawn. */
+    /* The caller ends the clickable region. */
     cells_begin_clickable(canvas->cells, CLICK_NODE, node);
 
     if (lane == d->view->nodes) {
@@ -256,7 +252,7 @@ static void draw_lane(const struct canvas *canvas, int lane) {
                    text_temp("%s%s", appearance.glyph, label));
     }
 
-    /* Rows after the moment shown stay empty. */
+    /* Rows after the displayed time stay empty. */
     for (int row = 0; row < canvas->rect.rows && row <= row_at(canvas, d->now_us); row++) {
         const struct lane_cell *cell = &diagram.cell[node][row];
         put(canvas, row, col, appearance_of_status[cell->status].line,
@@ -272,11 +268,11 @@ static void draw_lane(const struct canvas *canvas, int lane) {
 struct stroke {
     const struct arrow *arrow;
     int from, to, step;           /* columns; step: 1 to the right, -1 to the left */
-    int64_t until_us;             /* how far it has come */
+    int64_t until_us;             /* the time up to which it is drawn */
     struct appearance appearance; /* a dotted line has no corners */
 };
 
-/* Works out between which columns a message runs, how far it has come, and what it looks like. */
+/* Computes a message's columns, progress and appearance. */
 static struct stroke stroke_of(const struct canvas *canvas, const struct arrow *arrow) {
     const struct view *view = canvas->d->view;
     const struct state_message *sent = &arrow->sent;
@@ -320,8 +316,8 @@ static int corner_col(const struct canvas *canvas, const struct stroke *stroke, 
 /* Draws one cell of a message's line.  It crosses a plain lane, but passes behind a bar. */
 static void put_line(const struct canvas *canvas, const struct stroke *stroke, int row, int col,
                      uint32_t rune) {
-    /* Off the lanes anything is overwritten, and so is a dot on a lane.  A dotted line leaves a
-     * plain lane as it is; any other character there is a bar, and stays. */
+    /* Overwrite anything off the lanes, and dots on a lane.  A solid line crosses a plain lane; a
+     * dotted line does not, and bars are never overwritten. */
     const uint32_t lane =
         is_lane(canvas, col) ? cells_at(canvas->cells, canvas->rect, row, col) : ' ';
     if (lane == ' ' || lane == U'·')
@@ -335,8 +331,7 @@ static void put_line(const struct canvas *canvas, const struct stroke *stroke, i
 static void draw_line_row(const struct canvas *canvas, const struct stroke *stroke, int row) {
     /* Each direction has a pair: the corner where the line enters a row, then that where it
      * leaves.  The first pair is for lines that run to the left. */
-    const uint32_t *corners =
-        canvas->d->ascii ? U"'.`." : U"╯╭╰╮"; /* entering, leaving; left, right */
+    const uint32_t *corners = canvas->d->ascii ? U"'.`." : U"╯╭╰╮";
     const uint32_t *corner = &corners[stroke->step > 0 ? 2 : 0];
     const bool first = row <= row_at(canvas, stroke->arrow->sent.sent_us);
     const bool last = row >= row_at(canvas, stroke->until_us);
@@ -421,8 +416,8 @@ static void draw_label(const struct canvas *canvas, const struct stroke *stroke)
         cells_text(canvas->cells, canvas->rect, row, col, stroke->appearance.style, label);
 }
 
-/* Draws a message as a clickable line with head and label, doubled if it is the `picked` one.
- * Packets get their labels later, in draw_arrows(). */
+/* Draws a message as a clickable line with head and label, doubled if it is selected.  Packets get
+ * their labels later, in draw_arrows(). */
 static void draw_arrow(const struct canvas *canvas, const struct arrow *arrow, bool is_selected) {
     const struct view *view = canvas->d->view;
     /* A message has no line if one of its ends has no lane, or if both are the same. */
@@ -446,10 +441,10 @@ static void draw_arrow(const struct canvas *canvas, const struct arrow *arrow, b
         draw_label(canvas, &stroke);
 }
 
-/* Draws all messages, the more important kinds later and so on top.  `picked` comes last, and
- * may be NULL. */
+/* Draws all messages, with the more important kinds on top.  `selected` is drawn last, and may be
+ * NULL. */
 static void draw_arrows(const struct canvas *canvas, const struct arrow *selected) {
-    /* Every message has one of these kinds, also a program's, whose real type is its `label`. */
+    /* Program messages also have one of these kinds, in addition to their own type name. */
     static const enum message_kind order[] = { MESSAGE_ACKNOWLEDGEMENT, MESSAGE_RESIGNATION,
                                                MESSAGE_PRE_VOTE, MESSAGE_HEARTBEAT };
     const struct arrow *const end = diagram.arrow + diagram.arrow_count;
@@ -505,8 +500,8 @@ static void draw_across(const struct canvas *canvas, const struct diagram_mark *
                         text_temp(" %s ", text.data));
 }
 
-/* Draws the marks in passes, so that what matters more covers the rest: the words beside the
- * lanes (pass -1), the lines across (pass 0), then the glyphs in the order of their weights. */
+/* Draws the marks in passes of rising priority: labels (pass -1), lines across all lanes (pass 0),
+ * then glyphs by weight. */
 static void draw_marks(const struct canvas *canvas) {
     for (int pass = -1; pass <= GLYPH_WEIGHT_MAX; pass++) {
         for (int i = 0; i < diagram.mark_count; i++) {
@@ -522,7 +517,7 @@ static void draw_marks(const struct canvas *canvas) {
             const struct glyph glyph = mark->glyph;
             const int row = row_at(canvas, mark->t_us),
                       lane = canvas->d->view->ring_position[mark->node];
-            /* A word begins right beside its lane, and must leave a blank before the next. */
+            /* A label starts beside its lane, and must leave a blank before the next. */
             if (pass < 0 && glyph.label != NULL && text_columns(glyph.label) <= canvas->spacing - 2)
                 cells_text(canvas->cells, canvas->rect, row, lane_col(canvas, lane) + 1,
                            glyph.style, glyph.label);
@@ -537,9 +532,9 @@ static void draw_marks(const struct canvas *canvas) {
     }
 }
 
-/* ---- the detail: a legend, or words about the picked event ----------------------------------- */
+/* ---- detail area: the legend or the selected event ---- */
 
-/* Draws the legend for this kind of run, which comes from the help, and a hint on how to pick. */
+/* Draws the legend from the help text, and a hint on selecting events. */
 static void draw_legend(const struct canvas *canvas) {
     const bool routine = state.shows_acks && canvas->d->view->header.subject->sends_packets;
     const char *at =
@@ -555,7 +550,7 @@ static void draw_legend(const struct canvas *canvas) {
                    : "Up and Down, or a click, pick what happened; Tab or 1-9: another node");
 }
 
-/* Describes the picked event in two sentences, such as "A > B heartbeat of A, term 1, votes of
+/* Describes the selected event in two sentences, such as "A > B heartbeat of A, term 1, votes of
  * AB" and "event 97 at 1.23 s, arrived after 40ms".  `arrow` is its message, or NULL. */
 static void draw_event(const struct canvas *canvas, const struct event *event,
                        const struct arrow *arrow) {
@@ -564,7 +559,7 @@ static void draw_event(const struct canvas *canvas, const struct event *event,
     if (event->kind == EVENT_SEND && event->body[0] != '\0')
         text_addf(&description, ": %s", event->body);
     text_addf(&timing, "event %" PRIu64 " at %s", event->seq, short_time(event->t_us).data);
-    /* Only the quorum `active`, which strikes off dead nodes, has versions of its membership. */
+    /* Only the `active` quorum, which removes down nodes, has membership versions. */
     if (event->membership_version > 0)
         text_addf(&timing, ", membership version %u", event->membership_version);
 
@@ -582,8 +577,7 @@ static void draw_event(const struct canvas *canvas, const struct event *event,
 
 /* ---- the page -------------------------------------------------------------------------------- */
 
-/* Draws the page: collects the events of the window, draws frame, lanes, messages and marks, and
- * then the legend or the picked event's description. */
+/* Draws the frame, lanes, messages and marks, and the legend or the selected event. */
 static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     const bool sends_packets = d->view->header.subject->sends_packets;
     struct canvas canvas = lay_out(d);
@@ -642,15 +636,15 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
 
 /* ---- keys ------------------------------------------------------------------------------------ */
 
-/* Lets the window start at the last election each time the page opens. */
+/* Starts the window at the last election whenever the page opens. */
 static bool open_diagram(struct dashboard *d) {
     (void)d;
     state.follows_newest = false;
     return true;
 }
 
-/* Holds the window at top_us, but no later than where the moment shown is in the last row.  With
- * `may_follow`, reaching that limit makes it follow again. */
+/* Pins the window at top_us, but no later than with the displayed time in the last row.  With
+ * `may_follow`, reaching that limit unpins it. */
 static void pin_window(const struct canvas *canvas, int64_t top_us, bool may_follow) {
     const int64_t last_us = canvas->d->now_us - (canvas->rect.rows - 1) * canvas->row_us;
     state.follows_newest = true;
@@ -666,7 +660,7 @@ static void scroll(struct dashboard *d) {
                key_lines(d) > 0);
 }
 
-/* Makes the window follow the moment shown, and drops the picked event. */
+/* Unpins the window and clears the selection. */
 static void follow(struct dashboard *d) {
     (void)d;
     state.is_pinned = false;
@@ -684,8 +678,8 @@ static void toggle_acks(struct dashboard *d) {
                              "programs have no hop acknowledgements; all their messages are shown");
 }
 
-/* Zooms out (key X) or in by one scale.  A held window is centred again on the picked event, or
- * else on its former middle. */
+/* Zooms out (key X) or in by one step.  A pinned window is recentred on the selected event, or else
+ * on its previous centre. */
 static void zoom(struct dashboard *d) {
     struct canvas canvas = lay_out(d);
     /* Keep scale - zoom a valid index of scales_us. */
@@ -706,8 +700,8 @@ static void zoom(struct dashboard *d) {
         pin_window(&canvas, middle_us - canvas.rect.rows * canvas.row_us / 2, false);
 }
 
-/* Picks event `number` and holds the window, which moves only to keep the event two rows from
- * its ends.  If the event was `clicked`, it does not move at all. */
+/* Selects event `number` and pins the window.  Unless the event was `clicked`, scrolls to keep it
+ * two rows from the edges. */
 static void pick(struct dashboard *d, size_t number, bool clicked) {
     const int64_t t_us = dashboard_event(d, number).t_us;
     const struct canvas canvas = lay_out(d);
@@ -728,23 +722,22 @@ static void pick(struct dashboard *d, size_t number, bool clicked) {
         state.top_us = t_us - span_us + margin_us + canvas.row_us;
 }
 
-/* Picks the next (Down) or previous event on the selected node's lane.  The search starts from
- * the picked event, or else from the edge of the window. */
+/* Selects the next (Down) or previous event on the selected node's lane, starting from the selected
+ * event or the window's edge. */
 static void select_next_event(struct dashboard *d) {
     const struct history *history = &d->playhead->history;
     const struct canvas canvas = lay_out(d);
     const bool forward = d->key == CODE_DOWN;
     const size_t end = dashboard_shown_events(d);
-    /* history_count_until() counts the events up to a time: here those above the window, or going
-     * back, up to its end.  diagram_step() does not look at event `at` itself, hence the step back
-     * when going forward. */
+    /* Start at the window's top, or at its bottom when going back.  diagram_step() skips event `at`
+     * itself, so step back once when going forward. */
     size_t at = history_count_until(history, canvas.top_us - 1 +
                                                  (forward ? 0 : canvas.rect.rows * canvas.row_us));
     if (forward && at > history->first)
         at--;
     if (at > end)
         at = end;
-    /* A picked event after the moment shown is not on the screen, and is no place to start. */
+    /* Ignore a selected event after the displayed time. */
     if (state.has_selection && state.pick < end)
         at = state.pick;
     if (diagram_step(history, end, d->selected, state.shows_acks, forward, &at))
@@ -755,8 +748,8 @@ static void select_next_event(struct dashboard *d) {
         status_message_no_earlier(d, "nothing earlier on this node's lane");
 }
 
-/* Picks the event that was clicked and selects its node, for a message the sender.  Returns
- * false if the click was on something else. */
+/* Selects the clicked event and its node (the sender for a message).  Returns false if the click
+ * was elsewhere. */
 static bool click(struct dashboard *d, struct click clicked) {
     if (clicked.target != CLICK_EVENT || !history_has(&d->playhead->history, clicked.number))
         return false;
@@ -769,14 +762,14 @@ static bool click(struct dashboard *d, struct click clicked) {
     return true;
 }
 
-/* Is an event picked?  lay_out() first drops one that is no longer valid. */
+/* Returns true if an event is selected.  lay_out() clears a stale selection first. */
 static bool has_selected_event(const struct dashboard *d) {
     lay_out(d);
     return state.has_selection;
 }
 
-/* Shows the main page at the time of the picked event; if none is picked, it continues the
- * lesson. */
+/* Shows the main page at the time of the selected event, or continues the lesson if there is
+ * none. */
 static void seek_to_event(struct dashboard *d) {
     if (!has_selected_event(d)) {
         course_continue(d);

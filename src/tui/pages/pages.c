@@ -1,4 +1,4 @@
-/* Gathers the pages, and the keys that they share. */
+/* Defines the set of pages and their shared keys. */
 #include "tui/pages/pages.h"
 
 #include "tui/pages/key_bindings.h"

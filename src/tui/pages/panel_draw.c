@@ -35,9 +35,9 @@
 
 enum {
     BAR_COLS_MIN = 4,
-    LONG_HEAD_COLS = 23,     /* of a panel that holds "1 A ◇ pre-candidate" between its corners */
-    HEAD_FRAME_COLS = 9,     /* of "╭ 4 D ● standby╮", all but the role */
-    EDGE_HEARTBEAT_COLS = 8, /* that " ♥ 0.2 s " takes from the label of a side */
+    LONG_HEAD_COLS = 23,     /* fits "1 A ◇ pre-candidate" between the corners */
+    HEAD_FRAME_COLS = 9,     /* width of "╭ 4 D ● standby╮" without the role */
+    EDGE_HEARTBEAT_COLS = 8, /* width of " ♥ 0.2 s " */
 };
 
 /* Draws a quote.  draw_lines() leaves margins, which `rect` has already.  The quotation marks may
@@ -79,9 +79,8 @@ static int draw_line(const struct panel *panel, int index, struct rect rect) {
     return 1;
 }
 
-/* Returns the line to show if there is space for only one: that with term and heartbeat.  But
- * lessons are about leases and votes, which a node that is down does not have, and a program's
- * trouble must not be missed. */
+/* Returns the line to show if only one fits: normally the term and heartbeat, but the detail line
+ * if the node has a problem, or is up during a lesson. */
 static int single_line_index(const struct panel *panel) {
     const bool has_problem =
         panel->report->error[0] != '\0' ||
@@ -105,8 +104,7 @@ static int draw_heading(const struct panel *panel, struct rect outer, enum style
     const enum style style = appearance.style;
     const bool selected = scene->d->selected == scene->main_node[panel->node];
     const char *role = status_short_name(panel->status);
-    /* A running program is shown with its own word for its role, and as a follower until it has
-     * reported one. */
+    /* A running program shows its own role name, or follower until it has reported one. */
     if (panel->role != NULL)
         role = panel->role;
     else if (panel->status == STATUS_LEASE_EXPIRED)
@@ -125,13 +123,13 @@ static int draw_heading(const struct panel *panel, struct rect outer, enum style
     if (scene->view->header.programs.names[0] != '\0')
         name = header_node_name(&scene->view->header, panel->node);
 
-    /* A node of another kind has that in the same place, unless its role says the same. */
+    /* Show a special node kind instead of the name, unless it repeats the role. */
     const enum kind kind = kinds_of_node(&scene->state->voters.kinds, panel->node);
     if (kind != KIND_MEMBER && !text_equal(role, kind_names[kind]) &&
         (int)(strlen(kind_names[kind]) + 1 + strlen(role)) + HEAD_FRAME_COLS <= outer.cols)
         name = short_format("%s", kind_names[kind]);
 
-    /* A node that only the second cluster has cannot be selected. */
+    /* A node that exists only in the comparison cluster cannot be selected. */
     const uint8_t partner = scene->main_node[panel->node];
     const char *digit =
         partner < scene->d->view->nodes ? text_temp("%c", key_of_node(partner)) : " ";
@@ -158,14 +156,14 @@ static int draw_heading(const struct panel *panel, struct rect outer, enum style
     return col;
 }
 
-/* Returns the nodes of a side that can vote: they are awake, and have joined the membership. */
+/* Returns the nodes of a side that can vote: running and in the membership. */
 static struct node_set voters_of(const struct scene *self, int side) {
     return set_intersect(set_intersect(self->side[side], state_running(self->state)),
                          state_voters(self->state));
 }
 
-/* Formats the label of a side: its voters, and how many of all they are.  `length` is 2 for
- * " CDE · 3 of 5 votes ", 1 for " CDE · 3 of 5 " and 0 for " CDE 3/5 ". */
+/* Formats a side's label with its voters and their count.  `length` is 2 for " CDE · 3 of 5 votes
+ * ", 1 for " CDE · 3 of 5 " and 0 for " CDE 3/5 ". */
 static struct short_text side_label(const struct scene *self, int side, int length) {
     const struct node_set voters = voters_of(self, side);
     const bool all_vote = set_count(state_voters(self->state)) == self->state->elect.nodes;
@@ -178,9 +176,8 @@ static struct short_text side_label(const struct scene *self, int side, int leng
                         set_count(state_voters(self->state)), length == 2 ? unit : "");
 }
 
-/* Draws on the panel's bottom edge, at least 2 columns from each end, the side that the node is on,
- * or the group that the partition dialog would put it into, or the panel's warning.  It tries to
- * leave `spare_cols` free. Returns the label's width, or 0 if there is none. */
+/* Draws the label on the panel's bottom edge: the partition preview, the panel's warning, or the
+ * node's side.  Tries to leave `spare_cols` free.  Returns the label's width, or 0. */
 static int draw_side_label(const struct panel *panel, struct rect outer, int side, enum style frame,
                            int spare_cols) {
     const struct scene *scene = panel->scene;
@@ -248,8 +245,8 @@ static void draw_heartbeat_on_edge(const struct panel *panel, struct rect outer,
         cells_text(scene->cells, outer, outer.rows - 1, 1, style, heartbeat);
 }
 
-/* Draws how far the node's wall clock is off, at the left of the bottom edge.  The label of the
- * side has side_cols columns there.  Returns false if the clock is true. */
+/* Draws the node's wall clock offset at the left of the bottom edge, if it fits beside a label of
+ * side_cols columns.  Returns false if there is no offset. */
 static bool draw_clock_on_edge(const struct panel *panel, struct rect outer, int side_cols) {
     const int64_t offset_us = panel->scene->state->clock_offset_us[panel->node];
     if (offset_us == 0)
@@ -263,9 +260,8 @@ static bool draw_clock_on_edge(const struct panel *panel, struct rect outer, int
     return true;
 }
 
-/* Chooses the style of the frame: red for one of several leaders (once the cluster has started
- * up) and for a down node, amber for a leaderless one, the colour of its side in a partition, and
- * else by selection. */
+/* Returns the frame's style: red for a conflicting leader or a down node, amber for a node without
+ * a leader, the side's colour in a partition, and otherwise by selection. */
 static enum style frame_style(const struct panel *panel, int side) {
     const struct scene *scene = panel->scene;
     const struct node_set leaders = scene->tui->hides_election
@@ -332,7 +328,7 @@ void panel_draw(const struct scene *self, uint8_t node) {
 
 enum { HEAD_COLS = 17, GAP_COLS = 2 };
 
-/* Returns the first `cols` columns of *rest, and takes them and a gap away from it. */
+/* Splits off and returns the first `cols` columns of *rest, and skips a gap. */
 static struct rect split_cols(struct rect *rest, int cols, int gap) {
     const struct rect taken = { rest->row, rest->col, rest->rows, cols };
     rest->col += cols + gap;
@@ -340,13 +336,13 @@ static struct rect split_cols(struct rect *rest, int cols, int gap) {
     return taken;
 }
 
-/* Draws a line of the panel as it is worded for the width of `rect`. */
+/* Draws a panel line formatted for the width of `rect`. */
 static void draw_fitted_line(const struct panel *panel, int index, struct rect rect) {
     const struct panel fitted = panel_of(panel->scene, panel->node, rect.cols);
     draw_line(&fitted, index, rect);
 }
 
-/* Draws a warning, unless it is "", and takes its columns away from *rest. */
+/* Draws a warning, unless it is "", and removes its columns from *rest. */
 static void draw_warning(const struct panel *panel, const char *warning, struct rect *rest) {
     if (warning[0] != '\0')
         split_cols(rest, cells_text(panel->scene->cells, *rest, 0, 0, STYLE_WARN, warning), 1);
@@ -355,7 +351,7 @@ static void draw_warning(const struct panel *panel, const char *warning, struct 
 /* Draws the node's bar, and the first line of its panel if there is space for that. */
 static void draw_row_without_election(const struct panel *panel, struct rect rest) {
     enum { LINE_COLS = 22, HISTORY_COLS_MIN = 20 };
-    split_cols(&rest, 1, GAP_COLS); /* a subject's own words for roles may be longer */
+    split_cols(&rest, 1, GAP_COLS); /* subject-specific role names may be longer */
     if (!set_has(panel->scene->bars.nodes, panel->node)) {
         draw_fitted_line(panel, 0, rest);
         return;
@@ -372,7 +368,7 @@ static void draw_row(const struct panel *panel, struct rect rest) {
     const struct scene *scene = panel->scene;
     const int64_t offset_us = scene->state->clock_offset_us[panel->node];
 
-    /* Two lines are shown if as much again is left for the second. */
+    /* Show two lines if the second gets as much space as the first. */
     const bool has_two = rest.cols >= TERM_COLS + GAP_COLS + TERM_COLS;
     if (has_two)
         draw_fitted_line(panel, 0, split_cols(&rest, TERM_COLS, GAP_COLS));

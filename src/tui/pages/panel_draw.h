@@ -1,4 +1,4 @@
-/* The nodes of a scene. */
+/* Draws the node panels of a scene. */
 #pragma once
 
 #include <stdint.h>
@@ -6,7 +6,7 @@
 #include "tui/draw/cells.h"
 #include "tui/pages/scene.h"
 
-/* Draws a node as a panel at its place on the stage. */
+/* Draws a node as a panel at its place on the ring. */
 void panel_draw(const struct scene *self, uint8_t node);
-/* Draws a node in one row, for screens that are too small for the stage. */
+/* Draws a node in one row, for screens too small for the ring. */
 void panel_draw_row(const struct scene *self, uint8_t node, struct rect rect);

@@ -1,4 +1,4 @@
-/* Times and votes as the main page shows them. */
+/* Formats times and votes for the main page. */
 #include "tui/pages/panel_format.h"
 
 #include <sys/stat.h>

@@ -1,4 +1,4 @@
-/* What the panel of a node says.  panel_add_lines(), near the end, lists its lines. */
+/* Builds the lines of a node's panel.  Start reading at panel_add_lines(), near the end. */
 #include "tui/pages/panel_lines.h"
 
 #include <string.h>
@@ -29,14 +29,15 @@
 #include "tui/widgets/touch.h"
 
 enum {
-    QUOTE_COLS = 21, /* for the longest quote in one row, with its quotation marks in the margins */
+    /* Fits the longest quote in one row, with its quotation marks in the margins. */
+    QUOTE_COLS = 21,
     SHORT_QUOTE_COLS = 19,
-    VALUE_GAP_COLS = 2, /* with less, a label and its value read as one phrase */
-    OVERDUE_HOPS = 60,  /* a program's heartbeat period is unknown */
+    VALUE_GAP_COLS = 2, /* minimum gap between a label and its value */
+    OVERDUE_HOPS = 60,  /* a guess, since a program's heartbeat period is unknown */
 };
 
 struct panel_line *panel_add(struct panel *panel, enum style style, const char *text) {
-    /* One line too many replaces the last, which no panel is high enough to show. */
+    /* On overflow, replace the last line, which no panel is tall enough to show. */
     if (panel->count < PANEL_LINES_MAX)
         panel->count++;
 
@@ -46,7 +47,7 @@ struct panel_line *panel_add(struct panel *panel, enum style style, const char *
     return line;
 }
 
-/* Likewise adds a label, with a value in `style` at the right end. */
+/* Adds a label with a right-aligned value in `style`. */
 static struct panel_line *panel_add_pair(struct panel *panel, const char *label, enum style style,
                                          const char *value) {
     struct panel_line *line = panel_add(panel, STYLE_PLAIN, label);
@@ -55,7 +56,7 @@ static struct panel_line *panel_add_pair(struct panel *panel, const char *label,
     return line;
 }
 
-/* Adds a label, a bar that shows left_us of total_us, and the time left. */
+/* Adds a label, a bar showing left_us of total_us, and the time left. */
 static void add_timer(struct panel *panel, const char *label, enum style style, int64_t left_us,
                       int64_t total_us) {
     struct panel_line *line =
@@ -65,8 +66,7 @@ static void add_timer(struct panel *panel, const char *label, enum style style, 
     line->bar_whole = total_us;
 }
 
-/* Adds a label, and at the right end the first of `variants` that fits.  The list ends with NULL.
- */
+/* Adds a label with the first of the NULL-terminated `variants` that fits. */
 static void add_longest(struct panel *panel, const char *label, enum style style,
                         const char *const *variants) {
     while (variants[1] != NULL &&
@@ -93,7 +93,7 @@ static void add_heartbeat(struct panel *panel, const char *label) {
     const struct scene *scene = panel->scene;
     const char *heart = panel_heart(panel);
     if (panel->state->heartbeat_us == TIME_PAST) {
-        /* A program may get heartbeats without saying whom it follows. */
+        /* A program may receive heartbeats without reporting whom it follows. */
         const char *const none[] = { "no heartbeat yet", text_temp("no %s yet", heart),
                                      text_temp("no %s", heart), NULL };
         const char *const unknown[] = { "heartbeat unknown", text_temp("%s unknown", heart),
@@ -111,9 +111,9 @@ static void add_heartbeat(struct panel *panel, const char *label) {
     add_longest(panel, label, panel_heartbeat_style(panel, age_us), variants);
 }
 
-/* Adds a line such as "term 3   ♥ 0.2 s ago".  On the left is the term, or for a program without
- * terms whom it follows.  On the right is the last heartbeat, or for how long the node is down. Few
- * heartbeats that are packets are events, so there it is for how long the node has had its role. */
+/* Adds a line such as "term 3   ♥ 0.2 s ago".  The left side is the term, or the followed node for
+ * a program without terms.  The right side is the last heartbeat's age, or the time down.  Subjects
+ * that send packets record few heartbeats, so they show the time in the current role. */
 static void add_term(struct panel *panel) {
     const struct scene *scene = panel->scene;
     const struct state_node *node = panel->state;
@@ -148,14 +148,12 @@ static void add_term(struct panel *panel) {
     }
 }
 
-/* Adds for how long a node has been paused. */
 static void add_paused(struct panel *panel) {
     const int64_t paused_us = time_minus(panel->scene->now_us, panel->state->changed_us);
     panel_add(panel, STYLE_PLAIN, text_temp("paused for %s", panel_format_outage(paused_us).data));
 }
 
-/* Adds which keys revive a node that is down, if the user may press them.  A lesson tells that
- * itself. */
+/* Adds the keys that revive a down node, unless the user may not act or a lesson is shown. */
 static void add_revive(struct panel *panel) {
     const struct dashboard *d = panel->scene->d;
     const uint8_t node = panel->scene->main_node[panel->node];
@@ -175,8 +173,8 @@ static void add_revive(struct panel *panel) {
     panel_add(panel, STYLE_DIM, is_next ? "r revives it" : keys);
 }
 
-/* Adds the line about voting: a leader's lease (as a warning in its last quarter), a follower's
- * vote, a candidate's votes, or else a few words for the status. */
+/* Adds the voting line: a leader's lease (as a warning in its last quarter), a follower's vote, a
+ * candidate's votes, or a short status. */
 static void add_vote(struct panel *panel) {
     static const char *const status_texts[STATUS_COUNT] = {
         [STATUS_FOLLOWER] = "free to vote",
@@ -217,8 +215,7 @@ static void add_vote(struct panel *panel) {
     }
 }
 
-/* Adds what a node of the built-in election would answer if asked who leads; it may take two
- * rows. */
+/* Adds a built-in node's quote about who leads.  It may take two rows. */
 static void add_quote(struct panel *panel) {
     const struct scene *scene = panel->scene;
     const uint8_t leader = state_accepted_leader(scene->state, panel->node, scene->now_us);
@@ -239,8 +236,7 @@ static void add_quote(struct panel *panel) {
     panel_add(panel, leader == panel->node ? STYLE_LEADER : STYLE_PLAIN, quote)->is_quote = true;
 }
 
-/* Returns what a program would answer if asked who leads, short enough for one row; the text may
- * be in `buffer`. */
+/* Returns a program's one-row quote about who leads.  The text may be stored in `buffer`. */
 static const char *quote_of_program(const struct panel *panel, char buffer[32]) {
     const bool brief = panel->cols < SHORT_QUOTE_COLS;
     const bool is_polled = panel->scene->view->header.subject->is_polled;
@@ -272,8 +268,8 @@ static const char *quote_of_program(const struct panel *panel, char buffer[32]) 
                        node_name(leader));
 }
 
-/* Returns the informative end of a node's error message: what follows a known lead-in, or else
- * all but a leading node letter such as "A:", which the panel shows anyway. */
+/* Returns the informative part of a node's error: the text after a known prefix, or after a leading
+ * node letter such as "A:". */
 static const char *error_summary(const char *error) {
     static const char *const prefixes[] = { "last output: ", "by itself " };
     for (size_t i = 0; i < COUNT_OF(prefixes); i++) {
@@ -285,8 +281,8 @@ static const char *error_summary(const char *error) {
     return error[1] == ':' ? error + 2 : error;
 }
 
-/* Adds what is wrong with a program; or else the reason that it gives for its role; or else a
- * quote made up from that role. */
+/* Adds a program's error or fault, else its reported reason for its role, else a quote derived from
+ * the role. */
 static void add_report(struct panel *panel) {
     const struct view_report *report = panel->report;
     const bool down = panel->status == STATUS_DOWN;
@@ -312,8 +308,8 @@ static void add_report(struct panel *panel) {
                   quote_of_program(panel, (char[32]){ 0 }));
 }
 
-/* Adds a program's last line on stderr, which is known only for the present of the first world,
- * or else what it has stored. */
+/* Adds a program's last stderr line (available only for the main cluster in the present), or else
+ * its stored state. */
 static void add_output(struct panel *panel) {
     const struct dashboard *d = panel->scene->d;
     const bool present = !d->playhead->is_past && panel->scene->view == d->view;
@@ -323,7 +319,7 @@ static void add_output(struct panel *panel) {
     else if (panel->is_running && panel->report->stored[0] != '\0')
         panel_add(panel, STYLE_DIM, text_temp("stored %s", panel->report->stored));
     else
-        panel_add(panel, STYLE_DIM, ""); /* the next line keeps its row */
+        panel_add(panel, STYLE_DIM, ""); /* keeps the next line in its row */
 }
 
 /* Adds which nodes a running node cannot send to, or else which it cannot receive from. */
@@ -352,7 +348,7 @@ static void add_builtin_lines(struct panel *panel) {
 }
 
 static void add_program_lines(struct panel *panel) {
-    /* A hung disk and its like are told by add_report(), which then keeps the second line. */
+    /* add_report() shows faults such as a hung disk, and then needs the second line. */
     const bool shows_lease = panel->status == STATUS_LEADER &&
                              panel->state->lease_until_us != TIME_NEVER &&
                              !node_faults_any(panel->scene->state, panel->node);
@@ -367,8 +363,7 @@ static void add_program_lines(struct panel *panel) {
     add_reach(panel);
 }
 
-/* Adds the lines of every panel.  The most important come first, since a small screen has room for
- * only one or two. */
+/* Adds a panel's lines, most important first, since a small screen shows only one or two. */
 static void panel_add_lines(struct panel *panel) {
     const struct subject_tui *tui = panel->scene->tui;
     if (tui->add_panel_lines != NULL)

@@ -1,5 +1,5 @@
-/* Saves the run as a scenario or a report, and the screen as a picture.  It never overwrites a file
- * and never leaves half of one; a script may write only below the working directory. */
+/* Saves scenarios, reports and screenshots.  Never overwrites a file or leaves a partial one.  A
+ * key script may write only below the working directory. */
 #include "tui/pages/save.h"
 
 #include <stdio.h>
@@ -34,8 +34,7 @@
 
 enum { SAVE_PATH_BYTES = PROMPT_LINE_BYTES + 40 };
 
-/* Makes a name from the local time that no file has yet, even if a key is pressed twice in a
- * second. */
+/* Generates an unused file name from the local time. */
 static void generate_name(const char *extension, char out[SAVE_PATH_BYTES]) {
     enum { TRIES_MAX = 99 };
     const time_t now = time(NULL);
@@ -49,7 +48,7 @@ static void generate_name(const char *extension, char out[SAVE_PATH_BYTES]) {
         text_format(out, SAVE_PATH_BYTES, "%s-%d%s", stem, number, extension);
 }
 
-/* Makes the name of a file from what the user typed, with `extension` unless it has one. */
+/* Builds the file name from `path`, adding `extension` if it has none. */
 static void name_file(const char *path, const char *extension, char out[SAVE_PATH_BYTES]) {
     if (*path == '\0') {
         generate_name(extension, out);
@@ -67,7 +66,7 @@ bool save_scenario(struct dashboard *d, const char *path) {
     char file[SAVE_PATH_BYTES], name[NAME_BYTES];
     name_file(path, ".ring", file);
 
-    /* The scenario's name is one word: that of the file without folder and extension. */
+    /* The scenario's name is the file's base name, cut to one word. */
     const char *base = strrchr(file, '/') != NULL ? strrchr(file, '/') + 1 : file;
     size_t length = strcspn(base, " \t#");
     const size_t extension = strlen(".ring");
@@ -106,7 +105,7 @@ bool save_screen(struct dashboard *d, const char *path) {
     if (!screenshot_format(file, &format))
         return status_message_error(d, "expected a file's name that ends in .txt, .ans or .svg");
 
-    screen_draw(d); /* without the line that asked for it */
+    screen_draw(d); /* redraw without the prompt */
     struct err_info info;
     FILE *out = output_create(file, d->is_scripted, &info);
     if (out != NULL)
@@ -120,7 +119,7 @@ bool save_screen(struct dashboard *d, const char *path) {
 
 /* ---- reports ---- */
 
-/* Returns a record of the events that the history still has, or NULL without memory. */
+/* Returns a run record of the events still in the history, or NULL if out of memory. */
 static struct run_record *record_history(const struct dashboard *d) {
     const struct history *history = &d->playhead->history;
     struct event event;
@@ -159,7 +158,8 @@ static void describe_run(const struct dashboard *d, struct run_record *record,
     results_free(&results);
 }
 
-/* Writes the document to a new file, whose extension is known.  On false, *info says why not. */
+/* Writes the document to a new file with a valid extension.  On failure, sets *info and returns
+ * false. */
 static bool write_new(const struct dashboard *d, const struct document *document, const char *file,
                       struct err_info *info) {
     enum document_format format = DOCUMENT_HTML;
@@ -177,7 +177,7 @@ static bool write_new(const struct dashboard *d, const struct document *document
     return false;
 }
 
-/* Makes the report, and writes it to `file` and, unless that is "", to `second`. */
+/* Builds the report and writes it to `file`, and to `second` unless that is "". */
 static bool write_files(struct dashboard *d, const char *file, const char *second) {
     struct document document = { 0 };
     struct err_info info;

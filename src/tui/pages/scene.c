@@ -18,11 +18,11 @@
 #include "tui/pages/panel_lines.h"
 #include "tui/subject_tui.h"
 
-/* Divides `rect` among the stage, the subject's bars, and the row of the four numbers.  The
- * numbers give way if they would cost the ring its panels or a node its row.  Two clusters have
- * rows of their own for them, and a lesson needs the space on a small screen. */
+/* Divides `rect` among the ring, the subject's bars and the metrics row.  The metrics are dropped
+ * if the ring or a node would not fit, in compare mode (which has its own rows for them), and
+ * during a lesson on a small screen. */
 static void divide_rows(struct scene *out, struct rect rect) {
-    enum { TALL_ROWS = 22 }; /* with fewer, the story needs the row of the bars' legend */
+    enum { TALL_ROWS = 22 }; /* with fewer rows, the bars' legend is dropped */
     const uint8_t nodes = out->view->nodes;
     const bool is_tall = rect.rows >= TALL_ROWS;
     int bars = bars_count(&out->bars) == 0 ? 0 : bars_count(&out->bars) + is_tall;
@@ -36,7 +36,7 @@ static void divide_rows(struct scene *out, struct rect rect) {
         metrics = !out->layout.fits;
     }
 
-    /* In a list, each node's row has its bar. */
+    /* In list layout, the nodes' bars are drawn in their rows instead. */
     if (!out->layout.fits)
         bars = out->bars.extra_name != NULL && rect.rows > nodes + 1 + metrics;
 
@@ -54,7 +54,7 @@ void scene_compute(struct scene *out, const struct dashboard *d, enum comparison
     out->view = view;
     out->state = view->state;
     out->tui = subject_tui_of(view->header.subject);
-    /* A second cluster in real time started later, so its time is behind. */
+    /* A real-time comparison cluster started later, so its clock is behind. */
     out->now_us = is_comparison ? comparison_time_us(d->comparison, d->now_us) : d->now_us;
     out->runs_programs = view->header.subject->reports_roles;
     out->votes_needed =
@@ -68,7 +68,7 @@ void scene_compute(struct scene *out, const struct dashboard *d, enum comparison
         out->tui->describe_bars(view, &out->bars);
     divide_rows(out, rect);
 
-    /* Whom keys would hit in this world, and which cuts an open dialog would make there. */
+    /* Map the main cluster's nodes to this cluster's. */
     struct node_map partners;
     struct command planned;
     for (uint8_t i = 0; i < NODES_MAX; i++)
@@ -78,7 +78,7 @@ void scene_compute(struct scene *out, const struct dashboard *d, enum comparison
     for (uint8_t i = 0; i < NODES_MAX; i++)
         out->main_node[partners.of[i]] = i;
 
-    /* Add to the cuts in force those of the open dialog, renamed to this world's nodes. */
+    /* Add the open dialog's cuts, mapped to this cluster's nodes. */
     out->cuts = view->state->cuts;
     if (partition_command(d, &planned)) {
         node_map_apply(&partners, &planned);

@@ -1,5 +1,5 @@
-/* One ring on the main page.  page_main.c draws what is between the panels, panel_draw.c the
- * nodes, and main_ring.c the links and the messages on them.  Two worlds are two scenes. */
+/* A scene is the data needed to draw one cluster on the main page.  panel_draw.c draws the nodes,
+ * main_ring.c the links and messages, and page_main.c the rest.  Compare mode has two scenes. */
 #include <stdbool.h>
 #include <stdint.h>
 #include <sys/stat.h>
@@ -25,32 +25,32 @@ struct scene {
     const struct subject_tui *tui;
     int64_t now_us;
     bool runs_programs;            /* the nodes do not run the built-in election */
-    struct rect rect;              /* of the stage on the screen */
-    struct rect bar_rows, metrics; /* on the screen, below the stage; they may have no rows */
+    struct rect rect;              /* the ring's area on the screen */
+    struct rect bar_rows, metrics; /* screen areas below the ring; may be empty */
     struct ring_layout layout;
     struct bars bars;
     struct availability availability;
     enum node_status status[NODES_MAX];
-    uint8_t votes_needed;            /* votes that make a leader; 0: none */
-    struct cuts cuts;                /* as they are, or as the open dialog would make them */
-    struct node_set side[NODES_MAX]; /* the groups that these cuts leave */
+    uint8_t votes_needed;            /* votes needed to lead, or 0 */
+    struct cuts cuts;                /* current cuts, including the open dialog's preview */
+    struct node_set side[NODES_MAX]; /* the connected groups under `cuts` */
     uint8_t side_count;
-    uint8_t main_node[NODES_MAX]; /* each node's partner in the first world, on which keys act */
+    /* Each node's counterpart in the main cluster, which keys act on. */
+    uint8_t main_node[NODES_MAX];
 };
 
-/* Computes the scene of one world, to be drawn into `rect` of `cells`.
- * The stage may leave rows at the bottom for the subject's bars, and for the four
- * numbers of a single cluster. */
+/* Computes the scene of one cluster for `rect`.  Rows at the bottom may be reserved for the
+ * subject's bars and, with a single cluster, the metrics. */
 void scene_compute(struct scene *out, const struct dashboard *d, enum comparison_side cluster,
                    struct rect rect, struct cells *cells);
 
-/* Returns a node's place on the stage: its position in the ring, counted from node 0. */
+/* Returns a node's position in the ring, counted from node 0. */
 static inline int scene_place(const struct scene *self, uint8_t node) {
     const struct view *view = self->view;
     return (view->ring_position[node] + view->nodes - view->ring_position[0]) % view->nodes;
 }
 
-/* Turns a rectangle of the stage into one of the screen. */
+/* Converts a rectangle from layout to screen coordinates. */
 static inline struct rect scene_rect(const struct scene *self, struct rect rect) {
     return (struct rect){ self->rect.row + rect.row, self->rect.col + rect.col, rect.rows,
                           rect.cols };

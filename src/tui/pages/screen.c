@@ -30,12 +30,12 @@ enum footer_priority { FOOTER_ESSENTIAL, FOOTER_PINNED, FOOTER_OTHER, FOOTER_PRI
 
 struct footer_item {
     enum footer_priority priority;
-    int code;         /* that a click presses; CODE_NONE: the key is not shown */
+    int code;         /* pressed by a click; CODE_NONE hides the key */
     enum style style; /* of the label */
     struct short_text text;
 };
 
-/* Returns how a key appears in the footer.  An essential key that is of no use now is dimmed. */
+/* Returns a key's footer item.  An essential key that has no effect now is dimmed. */
 static struct footer_item footer_item_of(const struct dashboard *d, const struct key *key) {
     enum { NODE_NAME_COLS_MIN = 50 }; /* on a narrower screen the name would displace a key */
     struct footer_item item = { FOOTER_OTHER, CODE_NONE, STYLE_KEY, { "" } };
@@ -59,9 +59,8 @@ static struct footer_item footer_item_of(const struct dashboard *d, const struct
     return item;
 }
 
-/* Draws a key's label and word in the footer from column `col`, and returns the column after it.
- * A click on it presses its code, but one on a word of a label like "Up Down" presses that very
- * key. */
+/* Draws a footer item from column `col`, and returns the next column.  A click presses the item's
+ * key, or the clicked key of a label such as "Up Down". */
 static int draw_key(const struct key *key, const struct footer_item *item, struct rect rect,
                     int col, struct cells *cells) {
     struct rect place = { rect.row, rect.col + col, 1, 0 };
@@ -82,8 +81,8 @@ static int draw_key(const struct key *key, const struct footer_item *item, struc
     return col;
 }
 
-/* Draws the footer: the keys of the page on top that are useful now.  If they do not all fit,
- * the last ones of the lowest priority are left out first. */
+/* Draws the currently useful keys of the top page.  If they do not fit, the last ones of the lowest
+ * priority are dropped first. */
 static void draw_footer(const struct dashboard *d, struct rect rect, struct cells *cells) {
     enum { MARGIN = 1, GAP = 2 };
     const struct key *keys[KEYS_MAX];
@@ -98,7 +97,7 @@ static void draw_footer(const struct dashboard *d, struct rect rect, struct cell
             if (items[i].priority != priority || items[i].code == CODE_NONE)
                 continue;
 
-            /* The 1 is the blank between label and word. */
+            /* The 1 is the space after the label. */
             cols += GAP + text_columns(keys[i]->label) + 1 + text_columns(items[i].text.data);
             if (cols > rect.cols)
                 items[i].code = CODE_NONE;
@@ -111,7 +110,7 @@ static void draw_footer(const struct dashboard *d, struct rect rect, struct cell
     }
 }
 
-/* Turns the finished screen into ASCII, here for all pages so that none can forget it. */
+/* Converts the finished screen to ASCII, so that pages need not do it. */
 static void convert_to_ascii(struct cells *cells) {
     for (int row = 0; row < cells->rows; row++) {
         for (int col = 0; col < cells->cols; col++) {
@@ -136,7 +135,7 @@ void screen_draw(struct dashboard *d) {
 
     cells_clear(cells, d->rows, d->cols);
     screen_layout(d, &layout);
-    /* Keys that change the cluster are refused while it cannot be seen (dashboard.c). */
+    /* dashboard_may_act() rejects actions while the cluster is not visible. */
     d->is_too_small = layout.is_too_small;
 
     if (layout.is_too_small) {
@@ -144,7 +143,7 @@ void screen_draw(struct dashboard *d) {
         const char *needs =
             text_temp("needs %dx%d, has %dx%d%s", LAYOUT_COLS_MIN, layout.rows_needed, d->cols,
                       d->rows, q_quits ? "; q quits" : "");
-        /* The reason why a key was refused takes the place of the size. */
+        /* An error message replaces the size hint. */
         const bool has_error = d->status_is_error && d->status_message[0] != '\0';
         draw_lines(cells, (struct rect){ 0, 0, d->rows, d->cols }, 0,
                    has_error ? STYLE_ERROR : STYLE_PLAIN, has_error ? d->status_message : needs);
@@ -159,7 +158,6 @@ void screen_draw(struct dashboard *d) {
             draw_footer(d, layout.footer, cells);
         for (int i = 0; i < d->overlay_count; i++) {
             const struct page *page = d->overlay[i];
-            /* The standard sheet has a margin of 1 column, and 12 for the labels of its lines. */
             struct sheet default_sheet = { page->title, draw_narrowed(layout.body, SHEET_COLS),
                                            .margin = 1, .label_cols = 12 };
             if (page->draw != NULL)

@@ -1,5 +1,4 @@
-/* The rows around every page of a cluster that runs or is replayed: the title, the status line,
- * and the sentence below the page. */
+/* Draws the title row, the status line and the message line. */
 #include "tui/pages/status.h"
 
 #include <inttypes.h>
@@ -45,8 +44,8 @@
 #include "tui/subject_tui.h"
 #include "tui/widgets/touch.h"
 
-/* Formats a time to the millisecond, because a step can be that small: "12.345", followed by "
- * s" if `unit` is set, or from one hour on "1:02:03.456". */
+/* Formats a time to the millisecond, since a step can be that small: "12.345" (with " s" if `unit`
+ * is set), or "1:02:03.456" from one hour on. */
 static struct short_text exact_time(int64_t us, bool unit) {
     const int ms = (int)(us / US_PER_MS % 1000);
     if (us >= 3600 * US_PER_S)
@@ -72,7 +71,7 @@ static void add_clock(const struct dashboard *d, enum style style, struct strip 
 
     struct text text = strip_begin(strip, 5, style);
     speed_describe(d, &text);
-    /* A replay has its time in the first item already. */
+    /* A replay shows its time in the first item. */
     if (!d->is_live)
         return;
 
@@ -81,16 +80,14 @@ static void add_clock(const struct dashboard *d, enum style style, struct strip 
               (exact ? exact_time(d->now_us, true) : compact_clock(d->now_us)).data);
 }
 
-/* Adds to the title how the run departs from the protocol (rules switched off on purpose, of
- * which the first two are named, and unsafe timers), and the condition that will stop its clock. */
+/* Adds the disabled rules (naming the first two), unsafe timers and the breakpoint to the title. */
 static void add_setup(const struct dashboard *d, enum style style, struct strip *strip) {
     enum { RULES_NAMED = 2 };
     const struct elect_config *config = &d->view->header.elect;
     struct text names = text_local(STRIP_TEXT_BYTES);
     int broken = 0;
 
-    /* `broken` counts those met so far, up to and including this one when its name is written.
-     * The third is written as "...", and later ones not at all. */
+    /* The third disabled rule is written as "...", and later ones are only counted. */
     for (int i = 0; i < RULE_COUNT; i++) {
         if (!rule_is_broken(config->broken, (enum rule)i) || broken++ > RULES_NAMED)
             continue;
@@ -118,7 +115,8 @@ void status_draw_title(struct dashboard *d, const struct layout *layout, struct 
     /* Seed and engine mean nothing for a subject that runs in real time. */
     const bool details = !header->subject->runs_in_real_time;
     const bool is_behind =
-        d->playhead->is_past && d->is_live; /* the cluster runs on: the whole bar warns */
+        /* The cluster keeps running, so highlight the whole bar. */
+        d->playhead->is_past && d->is_live;
     const enum style style = is_behind ? STYLE_WARN : STYLE_STATUS;
     const struct run_title title = subject_title(header, d->cols);
     struct strip strip = { .separator = "   " };
@@ -135,7 +133,7 @@ void status_draw_title(struct dashboard *d, const struct layout *layout, struct 
     if (details)
         strip_add(&strip, 3, style, "seed %" PRIu64, header->seed);
 
-    /* The nodes' command without its folders: "python3 raft.py". */
+    /* The node command without directories: "python3 raft.py". */
     struct text text = strip_begin(&strip, 4, style);
     for (const char *word = title.command; *word != '\0';) {
         const size_t length = strcspn(word, " /");
@@ -151,7 +149,7 @@ void status_draw_title(struct dashboard *d, const struct layout *layout, struct 
     if (details)
         strip_add(&strip, 1, style, "%s", engine_name(header->engine));
     strip_add(&strip, 2, style, "%s", header->scenario);
-    /* While a page is shown, its pane tells the place in the course. */
+    /* While a lesson page is shown, its pane has the course position. */
     text = strip_begin(&strip, 7, style);
     if (!dashboard_shows_lesson(d) || d->started.scenario != NULL)
         course_describe_position(d, &text);
@@ -161,7 +159,6 @@ void status_draw_title(struct dashboard *d, const struct layout *layout, struct 
 
     add_clock(d, style, &strip);
     strip_draw_bar(&strip, cells, rect, style);
-    /* Put the whole row into reverse video. */
     if (is_behind)
         cells_set_reverse(cells, rect, 0, 0, rect.cols, true);
 }
@@ -200,14 +197,14 @@ static void add_quorum(const struct state *state, struct strip *strip) {
         return;
     }
 
-    /* Only the quorum `active` has voters that are not all nodes.  While its membership is behind
-     * the kills and revivals, the count would only confuse. */
+    /* Hide the count while the membership of the `active` quorum lags behind kills and revivals,
+     * when it would be confusing. */
     if (state_quorum_is_pending(state) || set_is_empty(voters)) {
         strip_add(strip, 10, STYLE_PLAIN, "membership is changing");
         return;
     }
 
-    /* This is one item, so that the numbers never stand without their reason. */
+    /* One item, so that the numbers are never shown without their explanation. */
     struct text text = strip_begin(strip, 10, STYLE_PLAIN);
     text_addf(&text, "quorum %u of %u", state_quorum_size(state), set_count(voters));
     if (!set_is_empty(joining))
@@ -233,16 +230,15 @@ static void add_counts(const struct dashboard *d, struct strip *strip) {
         strip_add(strip, 8, STYLE_PLAIN, "all nodes are down");
 }
 
-/* Adds the verdict for a run without violations: "safe ✓" if all safety properties (those before
- * PROPERTY_RECOVERY) were judged, or else what programs do not report, as in "leases not judged".
- */
+/* Adds the verdict for a run without violations: "safe ✓" if all safety properties were checked, or
+ * else what the programs do not report, as in "leases not checked". */
 static void add_passing_verdict(const struct monitor *monitor, int64_t now_us,
                                 struct strip *strip) {
     static const char *const subjects[PROPERTY_RECOVERY] = {
         [PROPERTY_ELECTION_SAFETY] = "terms",
         [PROPERTY_SINGLE_LEADER] = "leases",
         [PROPERTY_KNOWN_LEADER] = "followers"
-    }; /* S3 goes with S1; the others are always judged */
+    }; /* vote-and-term goes with election-safety; the others are always checked */
     const struct unchecked unchecked = monitor_unchecked(monitor, now_us);
     struct text names = text_local(40);
 
@@ -251,7 +247,7 @@ static void add_passing_verdict(const struct monitor *monitor, int64_t now_us,
             text_addf(&names, "%s%s", names.length > 0 ? ", " : "", subjects[i]);
     }
 
-    /* Before the first election it is too early to say what the programs do not report. */
+    /* Before the first election, it is too early to know what the programs report. */
     if (names.length == 0)
         strip_add(strip, 15, STYLE_GOOD, "safe ✓");
     else if (monitor->state.elections == 0)
@@ -260,8 +256,8 @@ static void add_passing_verdict(const struct monitor *monitor, int64_t now_us,
         strip_add(strip, 15, STYLE_PLAIN, "%s not checked", names.data);
 }
 
-/* Adds the verdict for such a run where damage may show up late, so that it is never called safe.
- */
+/* Adds the verdict for a run without violations whose subject may reveal them late.  Such a run is
+ * never called safe. */
 static void add_provisional_verdict(const struct state *state, int64_t now_us,
                                     struct strip *strip) {
     const struct node_set leaders = subject_tui_of(state->subject)->hides_election
@@ -273,9 +269,9 @@ static void add_provisional_verdict(const struct state *state, int64_t now_us,
                   has_conflict ? "at risk" : "no violation yet");
 }
 
-/* Adds the verdict on the right, such as "single leader broken at 3.1 s +1 · UNSAFE ✗": the
- * property that broke first, and how many more did.  Violations that the setup makes expected
- * count only if there are no others. */
+/* Adds the verdict on the right, such as "single leader violated at 3.1 s +1 · UNSAFE ✗": the first
+ * violated property and the number of others.  Expected violations count only if there are no
+ * unexpected ones. */
 static void add_verdict(const struct view *view, const struct monitor *monitor, int64_t now_us,
                         struct strip *strip) {
     const bool expected = view->violations == 0;
@@ -313,9 +309,8 @@ static void add_verdict(const struct view *view, const struct monitor *monitor, 
 }
 
 void status_draw_cluster(const struct scene *self, struct rect rect) {
-    enum { NARROW_COLS = 30 }; /* below this, the world's name matters most */
+    enum { NARROW_COLS = 30 }; /* below this, the cluster's name has priority */
     const struct dashboard *d = self->d;
-    /* A scene of the first world has the dashboard's own view. */
     const bool second = self->view != d->view;
     struct strip strip = { .separator = " · " };
     struct text name = strip_begin(&strip, rect.cols < NARROW_COLS ? 20 : 12, STYLE_TITLE);
@@ -330,10 +325,10 @@ void status_draw_cluster(const struct scene *self, struct rect rect) {
         draw_text_truncated(self->cells, rect, 0, 1, end - 2, STYLE_TITLE, name.data);
 }
 
-/* ---- the sentence ---- */
+/* ---- the message line ---- */
 
-/* Writes what a run in real time waits for, if that has lasted and the present is shown.  Returns
- * whether it did.  A scenario's own pause is left out, since its pane counts that down. */
+/* Appends what a real-time run has been waiting for, and returns true, if the wait is long and the
+ * present is shown.  A scenario's planned wait is omitted, since its pane counts it down. */
 static bool describe_long_wait(const struct dashboard *d, struct text *out) {
     struct session_wait wait;
     if (d->playhead->is_past || !d->view->header.subject->runs_in_real_time ||
@@ -349,8 +344,8 @@ static bool describe_long_wait(const struct dashboard *d, struct text *out) {
     return true;
 }
 
-/* Appends which keys to press for this remedy, as in "; h heals the network" or "; 4 s resumes D",
- * where the digit selects the node.  Repairs are offered only where the user can act. */
+/* Appends the keys for `advice`, such as "; h heals the network" or "; 4 s resumes D", where the
+ * digit selects the node.  Repairs are offered only if the user can act. */
 static void add_advice(const struct dashboard *d, enum advice advice, struct text *out) {
     if (advice == ADVICE_EXPLAIN && !d->view->header.subject->is_polled)
         text_add(out, "; y explains why");
@@ -370,8 +365,7 @@ static void add_advice(const struct dashboard *d, enum advice advice, struct tex
         return;
     }
 
-    /* The nodes that the remedy applies to: the paused ones (live but not awake), or those whose
-     * disk hangs or is full. */
+    /* The affected nodes: those that are paused, or whose disk hangs or is full. */
     const struct state *state = d->view->state;
     const bool resumes = advice == ADVICE_RESUME;
     const struct node_set faulty =
@@ -392,9 +386,9 @@ static void add_advice(const struct dashboard *d, enum advice advice, struct tex
         text_addf(out, "; %d %s %s", (node + 1) % 10, action, node_name(node));
 }
 
-/* Adds the sentence that explains the moment shown, and returns its style.  That is the first
- * that applies of: the end of the run, a node's recent error, a hint for the author of a
- * program, and a summary of who leads with its remedy. */
+/* Appends a sentence about the displayed time, and returns its style.  In order of priority: the
+ * end of the run, a node's recent error, a hint for a program's author, or a leadership summary
+ * with advice. */
 static enum style describe_situation(const struct dashboard *d, struct text *out) {
     enum { ERROR_SHOWN_US = 3000000 };
     static const enum style styles[] = {
@@ -421,19 +415,19 @@ static enum style describe_situation(const struct dashboard *d, struct text *out
 
     struct situation summary, other;
     situation_summarize(view->state, d->now_us, &summary);
-    /* Only an alarm may compete with the text of a lesson. */
+    /* During a lesson, show only alarms. */
     if (summary.severity != SITUATION_BAD && lesson_pane_explains(d))
         return STYLE_PLAIN;
 
-    /* Two worlds are shown side by side only on the main page (dashboard_is_home()). */
+    /* Only the main page shows both clusters. */
     if (d->comparison != NULL && dashboard_is_home(d)) {
-        /* Speak of the world that is worse off, or that has no leader yet. */
+        /* Describe the cluster that is worse off, or still has no leader. */
         const struct state *state = comparison_view(d->comparison, d->now_us)->state;
         situation_summarize(state, comparison_time_us(d->comparison, d->now_us), &other);
 
         const bool elects = state_leader(state, d->now_us) == NODE_NONE &&
                             state_leader(view->state, d->now_us) != NODE_NONE;
-        /* Tones rise from calm to bad. */
+        /* Higher values are more severe. */
         const bool second =
             other.severity > summary.severity || (other.severity == summary.severity && elects);
         if (second)
@@ -445,7 +439,7 @@ static enum style describe_situation(const struct dashboard *d, struct text *out
 
     text_add(out, summary.text);
 
-    /* The footer offers the keys, too, so the remedy is not worth an ellipsis. */
+    /* The footer also shows the keys, so omit the advice rather than truncate it. */
     struct text advice = text_local(40);
     add_advice(d, summary.advice, &advice);
     if (text_columns(out->data) + text_columns(advice.data) <= d->cols - 2)
@@ -458,8 +452,8 @@ void status_draw(struct dashboard *d, const struct layout *layout, struct cells 
     enum { TITLE_REST_COLS = 56 }; /* with fewer beside the name, the title may lose its clock */
     struct strip strip = { .separator = " · " };
     const int name_cols = text_columns(subject_title(&d->view->header, d->cols).product);
-    /* Without a title, or beside a product's long name, there is no clock to say that time is
-     * held. */
+    /* Without a title row, or with a long product name, the title's clock cannot show that time is
+     * stopped. */
     const bool has_no_clock =
         layout->title.rows == 0 || (name_cols > 0 && d->cols < name_cols + TITLE_REST_COLS);
     if (has_no_clock) {
@@ -481,7 +475,7 @@ void status_draw(struct dashboard *d, const struct layout *layout, struct cells 
     add_verdict(d->view, &d->session->monitor, d->now_us, &strip);
     strip_draw(&strip, cells, layout->status);
 
-    /* The answer to a key replaces the sentence, but a mere echo does not hide bad news. */
+    /* The status message replaces the sentence, but a command echo does not hide a warning. */
     struct text sentence = text_local(240);
     enum style style = STYLE_KEY;
     if (d->pending.count > 0)

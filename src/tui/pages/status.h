@@ -1,4 +1,4 @@
-/* The rows above a page, and the answer below it. */
+/* The title row, the status line and the message line. */
 #pragma once
 
 #include "tui/draw/cells.h"
@@ -8,7 +8,7 @@
 
 /* Draws the title row, if the layout has one. */
 void status_draw_title(struct dashboard *d, const struct layout *layout, struct cells *cells);
-/* Draws the status row and the row of the answer. */
+/* Draws the status line and the message line. */
 void status_draw(struct dashboard *d, const struct layout *layout, struct cells *cells);
-/* Draws in one row which of two worlds this is, and whether it is safe. */
+/* Draws a cluster's name and verdict in one row, for compare mode. */
 void status_draw_cluster(const struct scene *self, struct rect rect);

@@ -1,5 +1,4 @@
-/* The whole run as one line: marks for notable events, outages and split brains, the playhead (the
- * moment shown), and what lies ahead of it. */
+/* Draws the timeline: event marks, outages, split brains and the playhead. */
 #include "tui/pages/timeline.h"
 
 #include "core/base/macros.h"
@@ -17,25 +16,25 @@
 
 enum { LABEL_COLS = 9 };
 
-/* As it was last drawn, for a click. */
+/* Geometry of the last frame, for clicks. */
 static struct {
     struct rect rect;
     int64_t span_us;
 } line;
 
-/* Returns the time at which a column begins, or for the one after the last the line's
- * end.  This is span_us * col / cols, computed so that it cannot overflow. */
+/* Returns the start time of a column: span_us * col / cols, computed without overflow.  `col` may
+ * be one past the last. */
 static int64_t timeline_us(int col) {
     return line.span_us / line.rect.cols * col +
            line.span_us % line.rect.cols * col / line.rect.cols;
 }
 
-/* Returns the time that the whole line stands for, if the run ends at end_us so far.  While the
- * run grows, the span grows in steps, so that marks stay in place for a while. */
+/* Returns the time span of the timeline for a run that has reached end_us.  The span grows in
+ * steps, so that marks stay in place for a while. */
 static int64_t span_for(const struct dashboard *d, int64_t end_us) {
     static const int steps_s[] = { 10, 20, 30, 60, 120, 180, 300, 600, 1200, 1800, 3600 };
     int64_t span_us = 0;
-    /* A recording that is fully read grows no more.  The span is never 0, even for an empty run. */
+    /* A fully loaded recording does not grow.  The span is never 0. */
     if (!d->is_live && !d->is_loading)
         return time_max(end_us, 1);
 
@@ -91,8 +90,7 @@ void timeline_draw(struct dashboard *d, const struct layout *layout, struct cell
             playhead = col;
     }
 
-    /* `dropped_cols` counts the columns of dropped history, at the left end.  They are labelled if
-     * one of them stays visible on each side of the word. */
+    /* Label the columns of dropped history if one stays visible on each side of the label. */
     if (dropped_cols > (int)sizeof " forgotten ")
         cells_text(cells, rect, 0, 1, STYLE_DIM, " forgotten ");
 
@@ -104,7 +102,7 @@ void timeline_draw(struct dashboard *d, const struct layout *layout, struct cell
         cells_rect_click(cells, (struct rect){ rect.row, 1 + col, 1, 1 }, CLICK_TIME,
                          (uint32_t)col);
 
-    /* A finger that is dragged to the edge means the start. */
+    /* Dragging to the left edge seeks to the start. */
     cells_rect_click(cells, (struct rect){ rect.row, 0, 1, 1 }, CLICK_TIME, 0);
 
     const uint32_t read_permille = d->session->engine.read_permille;
@@ -118,7 +116,6 @@ void timeline_seek(struct dashboard *d, uint32_t column) {
     const int64_t to_us = timeline_us((int)column + 1);
     d->playhead->is_playing = false;
     playhead_seek_mark(d->playhead, timeline_us((int)column), to_us);
-    /* Tell the user if the column's last instant has been dropped, and show the new moment. */
     status_message_if_dropped(d, to_us - 1);
     dashboard_update_view(d);
 }

@@ -1,4 +1,4 @@
-/* The whole run as one line. */
+/* The timeline: the whole run in one row. */
 #pragma once
 
 #include <stdint.h>
@@ -7,7 +7,7 @@
 #include "tui/draw/layout.h"
 #include "tui/model/dashboard.h"
 
-/* Draws the timeline, if the layout has a row for it, and notes its scale for timeline_seek(). */
+/* Draws the timeline if the layout has a row for it, and saves its scale for timeline_seek(). */
 void timeline_draw(struct dashboard *d, const struct layout *layout, struct cells *cells);
-/* Goes to the mark in this column of the timeline, or to its time. */
+/* Seeks to the mark in `column`, or else to the column's time. */
 void timeline_seek(struct dashboard *d, uint32_t column);

@@ -1,13 +1,14 @@
-/* The curses screen.
+/* The curses display.
  *
- * Pages draw into a grid of cells.  For each frame, the cells that have changed are copied to
- * curses, and refresh() works out the bytes that make this kind of terminal show them:
+ * Pages draw into a grid of cells.  For each frame, the changed cells are copied to curses, and
+ * refresh() generates the terminal's escape sequences:
  *
  *     cells --> stdscr --> refresh() --> output queue --> terminal
  *
- * Curses never writes to the terminal itself, so a terminal that takes no output holds up neither
- * the run nor the keys.  No frame is drawn until the last one has left the queue; the next then
- * shows all that has changed in the meantime. */
+ * Curses never writes to the terminal directly, so a blocked terminal delays neither the run nor
+ * the keys.  No frame is drawn until the previous one has left the queue; the next one then
+ * includes all changes since.
+ */
 #include "tui/terminal/display.h"
 
 #include <errno.h>
@@ -39,7 +40,7 @@
 #include <curses.h>
 
 enum {
-    /* Curses allocates for every cell, and a terminal can claim to have billions. */
+    /* Curses allocates memory per cell, and a terminal can report billions. */
     SCREEN_SIDE_MAX = 1000,
     /* Without a terminal.  A longer wait would count as a suspension (threads/pacer.c). */
     WAIT_MS_MAX = 66,
@@ -50,13 +51,13 @@ static struct terminfo_sequences sequences;
 static int terminal_rows, terminal_cols;
 static enum depth depth;
 
-/* Each style of the current theme, in the terms of curses. */
+/* The current theme's styles as curses attributes. */
 static struct rendition {
     attr_t attributes;
     short colour_pair;
 } renditions[STYLE_COUNT];
 
-/* The frame that curses has got.  Comparing with it is much cheaper than copying every cell. */
+/* The last frame given to curses.  Comparing is much cheaper than copying every cell. */
 static struct {
     bool is_valid; /* false: the next frame starts from an empty screen */
     int rows, cols;
@@ -66,8 +67,8 @@ static struct {
 
 /* ---- drawing ---- */
 
-/* Translates a style of this theme into the attributes and the colour pair of curses.  Each
- * style has a pair of its own, so no change of theme can use them up. */
+/* Converts a style to curses attributes and a colour pair.  Each style has a fixed pair, so theme
+ * changes cannot exhaust them. */
 static void define_style(enum style style, enum theme theme) {
     const struct theme_attrs attrs = theme_attrs(theme, depth, style);
     struct rendition rendition = { A_NORMAL, 0 };
@@ -90,13 +91,13 @@ static void define_style(enum style style, enum theme theme) {
     renditions[style] = rendition;
 }
 
-/* Empties the screen and assumes nothing about what the terminal shows. */
+/* Clears the screen, assuming nothing about the terminal's state. */
 static void reset_screen(const struct cells *cells, enum theme theme) {
     resize_term(terminal_rows, terminal_cols);
     for (int style = 0; style < STYLE_COUNT; style++)
         define_style((enum style)style, theme);
 
-    /* Switch attributes and any scrolling region off, which curses takes for granted. */
+    /* Curses assumes that attributes and the scrolling region are reset. */
     terminfo_queue_reset(LINES);
     erase();
     clearok(curscr, TRUE);
@@ -115,7 +116,7 @@ static void reset_screen(const struct cells *cells, enum theme theme) {
 /* Hands one cell, with its combining marks and its style, to curses. */
 static void draw_cell(const struct cell *cell, int row, int col) {
     if (cell->rune == RUNE_RIGHT_HALF)
-        return; /* curses has filled it with the left half */
+        return; /* covered by the left half */
 
     wchar_t text[1 + CELL_MARKS_MAX + 1] = { (wchar_t)cell->rune };
     for (int i = 0; i < CELL_MARKS_MAX; i++)
@@ -123,12 +124,11 @@ static void draw_cell(const struct cell *cell, int row, int col) {
 
     const int width = wcwidth(text[0]);
     if (width < 1)
-        text[0] = L'?'; /* newer than the C library: curses would hide it */
+        text[0] = L'?'; /* unknown to the C library; curses would hide it */
     if (col + width > COLS)
         text[0] = L' '; /* the terminal's edge cuts it in half */
 
-    /* Reverse video on a style that is already reversed cancels out, so that a mark always
-     * shows. */
+    /* Reverse video on a reversed style cancels out, so that a highlight is always visible. */
     const struct rendition rendition = renditions[cell->style];
     const attr_t attributes = rendition.attributes ^ (cell->reverse ? A_REVERSE : A_NORMAL);
 
@@ -137,8 +137,8 @@ static void draw_cell(const struct cell *cell, int row, int col) {
     mvadd_wchnstr(row, col, &character, 1);
 }
 
-/* Follows output that may leave the cursor elsewhere than curses thinks.  Curses writes what has
- * been drawn and goes to the start of the row; an absolute move makes sure that it has arrived. */
+/* Resynchronizes the cursor after output that may have left it elsewhere than curses assumes:
+ * flushes, then moves to the start of the row absolutely. */
 static void anchor_cursor(int row) {
     leaveok(stdscr, FALSE);
     move(row, 0);
@@ -158,8 +158,8 @@ static void draw_row(const struct cell *cells, int row, int cols, enum pass pass
 
     bool after_uncertain = false;
     for (int col = 0; col < cols; col++) {
-        /* The terminal may disagree about the width of foreign text.  That must not shift the rest
-         * of the row. */
+        /* The terminal may disagree about a character's width.  That must not shift the rest of the
+         * row. */
         const bool is_uncertain = cell_has_uncertain_width(&cells[col]);
         if (after_uncertain && !is_uncertain)
             anchor_cursor(row);
@@ -175,9 +175,9 @@ static void draw_row(const struct cell *cells, int row, int cols, enum pass pass
         last[col] = cells[col];
     }
 
-    /* After foreign text at the row's end the cursor's place is uncertain.  So it is if terminfo
-     * says that the last column wraps at once: most terminals that call themselves `ansi` do not
-     * wrap as early as that. */
+    /* The cursor position is uncertain after such a character at the end of the row.  It also is if
+     * terminfo says that the last column wraps immediately, since most `ansi` terminals wrap
+     * later. */
     if (after_uncertain || terminfo_wraps_immediately())
         anchor_cursor(row);
 }
@@ -206,7 +206,7 @@ bool display_draw(const struct cells *cells, enum theme theme) {
     if (!last_frame.is_valid || !same_size || theme != last_frame.theme)
         reset_screen(cells, theme);
 
-    /* Plain cells go first, for switching colours off and on takes more bytes than moving twice. */
+    /* Draw plain cells first: switching colours takes more bytes than moving twice. */
     draw_pass(cells, PLAIN_CELLS);
     draw_pass(cells, ALL_CELLS);
 
@@ -229,7 +229,8 @@ void display_size(int *rows, int *cols) {
         return;
     }
 
-    /* If the terminal does not tell its size, that of curses stays.  At first it is terminfo's. */
+    /* If the terminal does not report its size, keep curses' size, which is initially
+     * terminfo's. */
     terminal_rows = LINES;
     terminal_cols = COLS;
     tty_size(&terminal_rows, &terminal_cols);
@@ -244,8 +245,8 @@ void display_size(int *rows, int *cols) {
 
 /* ---- opening and closing ---- */
 
-/* Starts curses on the output queue, and takes the terminal.  On an error *info says why, and
- * the caller closes what was opened. */
+/* Starts curses on the output queue and sets up the terminal.  On an error, the caller must call
+ * display_close(). */
 static enum err open_terminal(struct err_info *info) {
     enum err err = output_queue_open(info);
     if (err == ERR_NONE)
@@ -260,8 +261,8 @@ static enum err open_terminal(struct err_info *info) {
 
     depth = terminfo_start_colours(STYLE_COUNT);
     leaveok(stdscr, TRUE); /* the cursor is hidden, so it may stay wherever a frame ends */
-    idcok(stdscr, FALSE);  /* shifting a row would rely on the width of its foreign text */
-    typeahead(-1);         /* keys that wait do not cut a frame short */
+    idcok(stdscr, FALSE);  /* shifting a row would depend on uncertain character widths */
+    typeahead(-1);         /* do not let pending keys interrupt a frame */
 
     has_terminal = true;
     display_resume();
@@ -295,7 +296,7 @@ void display_resume(void) {
     if (!has_terminal)
         return;
 
-    /* After SIGSTOP the screen was never given back, but others have written on it. */
+    /* After SIGSTOP the terminal was never restored, but other programs have written to it. */
     output_queue_clear();
     if (tty_is_raw())
         output_queue_add(sequences.leave);
@@ -346,7 +347,7 @@ bool display_wait(int ms) {
         output_queue_send(tty_output_fd());
 
     const int key_events = polled ? wait[KEYS].revents : 0;
-    /* By this the keyboard tells a terminal that is gone from one that has no key yet. */
+    /* Lets the keyboard distinguish a lost terminal from no input. */
     keyboard_note_poll(key_events);
     return key_events != 0;
 }

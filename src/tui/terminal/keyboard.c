@@ -1,4 +1,4 @@
-/* Turns the keys of curses into our codes. */
+/* Translates curses keys to key codes. */
 #include "tui/terminal/keyboard.h"
 
 #include <curses.h>
@@ -11,18 +11,19 @@
 
 enum {
     ESCAPE_DELAY_MS = 25, /* the default of 1000 is far too long for a lone Esc */
-    EMPTY_READS_MAX = 3,  /* readable, yet no key: so often in a row means the terminal is gone */
+    /* This many consecutive empty reads of a readable stdin mean a lost terminal. */
+    EMPTY_READS_MAX = 3,
     KEY_PASTE_BEGIN = KEY_MAX + 1,
     KEY_PASTE_END,
 };
 
-#ifdef BUTTON5_PRESSED /* older curses lack it */
+#ifdef BUTTON5_PRESSED /* missing in older curses */
 #define WHEEL_DOWN BUTTON5_PRESSED
 #else
 #define WHEEL_DOWN 0
 #endif
 
-static int poll_events; /* what poll() said of stdin */
+static int poll_events; /* poll()'s revents for stdin */
 static int empty_reads;
 
 void keyboard_open(void) {
@@ -35,7 +36,7 @@ void keyboard_open(void) {
 
     /* Button 1 is the left one; 4 and 5 are the wheel. */
     mousemask(BUTTON1_PRESSED | BUTTON1_CLICKED | BUTTON4_PRESSED | WHEEL_DOWN, NULL);
-    mouseinterval(0); /* report presses at once */
+    mouseinterval(0); /* report presses immediately */
 
     /* A terminal sends these before and after pasted text (bracketed paste). */
     define_key("\033[200~", KEY_PASTE_BEGIN);
@@ -105,7 +106,7 @@ struct term_key keyboard_read(void) {
         return key == KEY_MOUSE ? mouse_key() : (struct term_key){ .code = code_of(key) };
     }
 
-    /* Curses answers ERR both for "no key yet" and for "never again". */
+    /* getch() returns ERR both for no input and for a lost terminal. */
     if ((poll_events & POLLIN) != 0)
         empty_reads++;
     const bool hung_up = (poll_events & (POLLHUP | POLLERR | POLLNVAL)) != 0;

@@ -1,14 +1,14 @@
-/* Keys and the mouse, as curses decodes them from stdin. */
+/* Keyboard and mouse input, decoded by curses. */
 #pragma once
 
 #include "tui/terminal/keycodes.h"
 
-/* Makes curses report keys, clicks, the wheel and pastes at once and without blocking.  Call it
- * once curses has a screen.  Curses then writes what switches keypad and mouse on. */
+/* Enables non-blocking reporting of keys, clicks, the wheel and pastes.  Call it once curses has a
+ * screen; curses then emits the sequences for keypad and mouse. */
 void keyboard_open(void);
-/* Forgets the reads that came to nothing: while we were stopped, others took the keys. */
+/* Resets the count of empty reads, since other processes consumed the input during a stop. */
 void keyboard_resume(void);
-/* Tells what poll() has just said of stdin; by that keyboard_read() knows a lost terminal. */
+/* Records poll()'s result for stdin, from which keyboard_read() detects a lost terminal. */
 void keyboard_note_poll(int revents);
 /* Returns the next key without blocking: CODE_NONE if none is waiting, and CODE_LOST if the
  * terminal is gone. */

@@ -1,4 +1,4 @@
-/* The names of keys. */
+/* Converts between key codes and names. */
 #include "tui/terminal/keycodes.h"
 
 #include <string.h>
@@ -24,7 +24,7 @@ struct short_text code_name(int code) {
             return short_format("%s", code_names[i].name);
     }
 
-    /* A control character is its letter less 64 ('@'). */
+    /* A control character is its letter minus 64 ('@'). */
     return code < ' ' ? short_format("^%c", code + '@') : short_format("%c", code);
 }
 

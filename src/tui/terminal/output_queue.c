@@ -1,5 +1,5 @@
-/* The queue of output, kept in a file without a name.  Writers append at the file's own offset; the
- * reader keeps a second one. */
+/* The output queue is an anonymous file.  Writers append at the file offset, and the reader tracks
+ * its own. */
 #include "tui/terminal/output_queue.h"
 
 #include <errno.h>
@@ -14,7 +14,7 @@
 
 enum {
     CHUNK_BYTES = 1 << 16,     /* sent at a time; no terminal takes more */
-    REWIND_BYTES = 1 << 16,    /* an empty queue starts over once so much has been sent */
+    REWIND_BYTES = 1 << 16,    /* truncate an empty queue after this many bytes */
     FILE_LIMIT_BYTES = 1 << 20 /* several times the largest screen that pages draw */
 };
 
@@ -41,7 +41,7 @@ static FILE *open_memory_file(void) {
 }
 
 enum err output_queue_open(struct err_info *info) {
-    /* `ulimit -f` holds for files in memory, too, and curses reports no failed write. */
+    /* `ulimit -f` also applies to in-memory files, and curses ignores failed writes. */
     struct rlimit limit;
     if (getrlimit(RLIMIT_FSIZE, &limit) == 0 && limit.rlim_cur < FILE_LIMIT_BYTES) {
         return err_describe(
@@ -106,7 +106,7 @@ void output_queue_send(int fd) {
     sent_bytes += written;
     /* After a full chunk the file may hold more. */
     is_waiting = written < count || count == CHUNK_BYTES;
-    /* Start the file over now and then, or it would grow with every frame. */
+    /* Truncate the file periodically, or it would grow with every frame. */
     if (!is_waiting && sent_bytes >= REWIND_BYTES)
         output_queue_clear();
 }

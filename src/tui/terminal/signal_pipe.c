@@ -1,4 +1,4 @@
-/* Catches signals and hands them to the frame loop. */
+/* Catches signals and passes them to the main loop. */
 #include "tui/terminal/signal_pipe.h"
 
 #include <errno.h>
@@ -46,8 +46,8 @@ enum err signal_pipe_open(struct err_info *info) {
         if (saved_actions[number].sa_handler == SIG_IGN)
             continue;
 
-        /* SIGINFO, SIGCHLD and SIGURG do no harm.  SIGTTIN and SIGTTOU must go on stopping a
-         * process that uses the terminal from the background. */
+        /* SIGINFO, SIGCHLD and SIGURG are harmless.  SIGTTIN and SIGTTOU must still stop a
+         * background process that uses the terminal. */
         switch (number) {
 #ifdef SIGINFO /* Ctrl-T on BSD */
         case SIGINFO:

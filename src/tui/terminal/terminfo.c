@@ -1,7 +1,8 @@
-/* Starts curses, and asks terminfo for the little that curses does not see to by itself.
+/* Starts curses, and uses terminfo directly for the little that curses does not handle.
  *
- * Names such as cursor_address, exit_ca_mode and max_colors are terminfo's capabilities of the
- * current terminal; a string that it lacks is NULL. */
+ * Names such as cursor_address, exit_ca_mode and max_colors are terminfo capabilities of the
+ * current terminal; a missing string capability is NULL.
+ */
 #include "tui/terminal/terminfo.h"
 
 #include <stdio.h>
@@ -13,7 +14,7 @@
 #include "tui/terminal/keyboard.h"
 #include "tui/terminal/output_queue.h"
 
-/* Last, because they make macros of words such as `lines`. */
+/* Included last, because they define macros such as `lines`. */
 #include <curses.h>
 /* after curses.h */
 #include <term.h>
@@ -21,16 +22,17 @@
 #define OTHER_TERM_ADVICE                                                                          \
     "\n            try: TERM=xterm-256color ringleader" TERMINFO_HEADLESS_ADVICE
 
-/* Modes that terminfo does not know, for terminals that follow ECMA-48.  On: bracketed paste. */
+/* Modes unknown to terminfo, for ECMA-48 terminals.  Enables bracketed paste. */
 #define MODES_ON "\033[?2004h"
-/* Off: that, and every mouse mode that an earlier program may have left on.  The rest undoes what a
- * frame that was broken off may have set: wrapping, insertion, attributes, a scrolling region. */
+/* Disables bracketed paste and every mouse mode that an earlier program may have left on.  The rest
+ * resets what an interrupted frame may have set: wrapping, insertion, attributes and the scrolling
+ * region. */
 #define MODES_OFF                                                                                  \
     "\033[?1000l\033[?1002l\033[?1003l\033[?1006l\033[?2004l\033[?7h\033[4l\033[0m\033[r"
 
 static SCREEN *screen;
 
-static struct text expansion; /* tputs() passes its callback nothing but the byte */
+static struct text expansion; /* global, because the tputs() callback has no context argument */
 
 /* Collects the bytes that tputs() puts out. */
 static int add_to_expansion(int byte) {
@@ -39,7 +41,7 @@ static int add_to_expansion(int byte) {
     return byte;
 }
 
-/* Queues a string of terminfo without its delays, such as $<5>.  NULL: the terminal lacks it. */
+/* Queues a terminfo string without its delays, such as $<5>.  Does nothing for NULL. */
 static void queue_capability(const char *capability) {
     if (capability == NULL)
         return;
@@ -51,11 +53,11 @@ static void queue_capability(const char *capability) {
     output_queue_add(bytes);
 }
 
-/* Lets curses enter and leave the screen once, and keeps the bytes that it writes for each, so
- * that a signal handler can give the terminal back.  Returns false if they are too long.  This
- * comes before the colours are started, or entering again would reset the user's palette. */
+/* Enters and leaves the full-screen mode once, capturing curses' output for each so that a signal
+ * handler can restore the terminal.  Returns false if a sequence is too long.  Must run before
+ * colours are started, or re-entering would reset the user's palette. */
 static bool record_sequences(struct terminfo_sequences *sequences) {
-    /* A terminal that moves its cursor with ESC [ is taken to know the other ECMA-48 modes. */
+    /* Assume that a terminal that moves the cursor with ESC [ supports the other ECMA-48 modes. */
     const bool follows_ecma_48 = text_starts_with(cursor_address, "\033[");
 
     /* Switch on the modes for keys and the mouse, and hide the cursor: that is part of entering. */
@@ -77,7 +79,7 @@ static bool record_sequences(struct terminfo_sequences *sequences) {
     if (!output_queue_drain(sequences->leave, sizeof sequences->leave))
         return false;
 
-    refresh(); /* from now on curses takes the screen for its own */
+    refresh(); /* curses is now in full-screen mode again */
     output_queue_clear();
     return true;
 }
@@ -132,7 +134,7 @@ enum depth terminfo_start_colours(int pairs) {
     if (use_default_colors() != OK || start_color() != OK)
         return DEPTH_MONO;
 
-    /* A terminal with even more colours takes a number above 7 for red, green and blue. */
+    /* Direct-colour terminals interpret numbers above 7 as RGB values. */
     return COLORS == 256 ? DEPTH_256 : DEPTH_8;
 }
 

@@ -1,4 +1,4 @@
-/* Takes the terminal and gives it back, even from a signal handler and even if it is stalled. */
+/* Sets up and restores the terminal, even from a signal handler or while output is blocked. */
 #include "tui/terminal/tty.h"
 
 #include <errno.h>
@@ -23,10 +23,9 @@ static volatile sig_atomic_t is_raw;
 
 /* ---- opening and closing ---- */
 
-/* Returns a new descriptor for the terminal of stdout, opened with these flags.  O_NONBLOCK
- * belongs to an open file, and stdout's is shared with the shell, so we need our own.  After su
- * the terminal may only be open to us as /dev/tty.  If that fails as well, stdout is duplicated,
- * and writes may block until a signal comes. */
+/* Reopens stdout's terminal with `flags`.  A separate open file is needed because O_NONBLOCK would
+ * otherwise affect the shell.  After su, only /dev/tty may be accessible.  As a last resort,
+ * duplicates stdout, and writes may then block until a signal arrives. */
 static int reopen_stdout(int flags) {
     char path[256];
     flags |= O_NOCTTY | O_CLOEXEC;
@@ -62,7 +61,7 @@ void tty_reopen_stdin(void) {
     close(fd);
 }
 
-/* ---- taking it and giving it back ---- */
+/* ---- raw mode ---- */
 
 static void set_modes(const struct termios *modes) {
     while (tcsetattr(STDIN_FILENO, TCSANOW, modes) != 0 && errno == EINTR)
@@ -87,9 +86,8 @@ bool tty_is_raw(void) {
     return is_raw;
 }
 
-/* Writes the sequence that gives the screen back; its first escape character ends any sequence
- * that was begun.  If the terminal is stalled, the output that it has not taken is discarded
- * once to make space. */
+/* Writes the leave sequence; its first escape character aborts any partial sequence.  If the
+ * terminal is blocked, discards its pending output once to make space. */
 static void write_leave_sequence(void) {
     struct pollfd wait = { .fd = output_fd, .events = POLLOUT };
     bool discarded = false;
@@ -133,7 +131,7 @@ void tty_restore(void) {
     errno = saved_errno;
 }
 
-/* ---- what it is like ---- */
+/* ---- queries ---- */
 
 int tty_output_fd(void) {
     return output_fd;

@@ -1,4 +1,4 @@
-/* The dialog in which a line is typed. */
+/* Line editing for the text input dialog. */
 #include "tui/widgets/input.h"
 
 #include "tui/model/dashboard.h"
@@ -7,7 +7,6 @@
 #include "tui/widgets/line.h"
 #include "tui/widgets/page.h"
 
-/* Only one line is edited at a time. */
 static struct line *line;
 
 static void (*on_change)(struct dashboard *d);
@@ -32,7 +31,7 @@ bool input_type(struct dashboard *d, int code) {
     return true;
 }
 
-/* Carries out the editing key d->key.  The control keys are those of a shell (readline). */
+/* Handles the editing key d->key.  The control keys follow readline. */
 static void edit(struct dashboard *d) {
     const bool at_end = line->cursor == line->length;
     int from = line->cursor;

@@ -1,4 +1,4 @@
-/* What the row of a key, and the key that was pressed, stand for. */
+/* Interprets key bindings and key presses. */
 #include "tui/widgets/key.h"
 
 #include <string.h>
@@ -17,7 +17,7 @@ int key_codes(const struct key *key, int out[KEY_CODES_MAX]) {
             const bool is_range = length == 3 && at[1] == '-';
             const int first = is_range ? at[0] : code_by_name(at, length);
             const int last = is_range ? at[2] : first;
-            /* A name that is no key, such as "arrows", adds nothing. */
+            /* A name that is not a key, such as "arrows", adds nothing. */
             REQUIRE(count + last - first < KEY_CODES_MAX);
             for (int code = first; code != CODE_NONE && code <= last; code++)
                 out[count++] = code;

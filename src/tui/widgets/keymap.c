@@ -1,4 +1,4 @@
-/* Which keys a page has, and which of them are useful now. */
+/* Looks up a page's key bindings, and evaluates their conditions. */
 #include "tui/widgets/keymap.h"
 
 #include <sys/stat.h>
@@ -74,7 +74,7 @@ static int collect(const struct page_set *set, const struct page *page, enum key
         }
     }
 
-    /* Of the keys for faults that work through a sheet or dialog, it offers the pinned ones. */
+    /* A sheet or dialog that passes fault keys through also offers the pinned ones. */
     for (const struct key *key = set->full_keys; key->label != NULL; key++) {
         const unsigned required = KEY_CHANGES_CLUSTER | KEY_PINNED;
         if (!shared || !page->passes_fault_keys || (key->flags & required) != required)
@@ -115,7 +115,7 @@ int keymap_in_manual(const struct page_set *set, const struct page *page,
     int count = 0;
 
     for (int i = 0; i < all; i++) {
-        /* A row without help is only another word in the footer for a key, or an alias. */
+        /* A row without help is only an alias or an alternative footer text. */
         if (out[i]->help != NULL)
             out[count++] = out[i];
     }
@@ -142,7 +142,6 @@ const struct key *keymap_find(const struct dashboard *d, int code) {
     return key == NULL && closes && has_code(&page->key, code) ? &page->key : key;
 }
 
-/* Returns whether a condition of a key holds now. */
 static bool is_met(const struct dashboard *d, enum key_condition when) {
     const struct state *state = d->view->state;
     const struct state_node *node = dashboard_selected(d);
@@ -185,8 +184,8 @@ static bool is_met(const struct dashboard *d, enum key_condition when) {
     case IF_CAN_RESUME:
         return has_clock && d->is_paused && !d->lesson.has_paused_clock;
     case IF_CAN_STEP:
-        /* A step needs a simulated clock that stands still.  If a lesson holds it, the step is
-         * offered only where the lesson's page waits for the key ".". */
+        /* A step needs a stopped, simulated clock.  If a lesson stopped it, offer the step only if
+         * the page waits for ".". */
         return has_clock && !state->subject->runs_in_real_time &&
                (d->lesson.has_paused_clock ? runner_page_has_key(&d->session->runner, ".")
                                            : d->is_paused);
@@ -211,14 +210,14 @@ int keymap_footer_code(const struct dashboard *d, const struct key *key) {
     if (!is_met(d, key->available) || !is_met(d, key->when) ||
         (key->is_useful != NULL && !key->is_useful(d)))
         return CODE_NONE;
-    /* Faults strike the present, so they are not offered beside a picture of the past. */
+    /* Faults apply to the present, so do not offer them while the past is shown. */
     if ((key->flags & KEY_CHANGES_CLUSTER) != 0 &&
         (d->playhead->is_past || dashboard_readonly_reason(d) != NULL))
         return CODE_NONE;
 
     const int count = key_codes(key, codes);
     for (int i = 0; i < count; i++) {
-        /* A page's own row hides others with its code, unless that row is conditional. */
+        /* A page's own binding shadows others with the same code, unless it is conditional. */
         const struct key *page_key = keymap_find_on(d, page, KEYS_PAGE_ONLY, codes[i]);
         if (page_key == NULL || page_key == key || page_key->is_useful != NULL ||
             page_key->when != IF_ALWAYS)

@@ -28,7 +28,7 @@ void line_replace(struct line *self, int from, const char *text, size_t length) 
 
 int line_draw(const struct line *self, char glyph, int error_at, struct rect rect,
               struct cells *cells) {
-    /* Of the row, two columns go to a margin and the glyph, and two to the cursor and a margin. */
+    /* Reserve two columns for the margin and glyph, and two for the cursor and margin. */
     const int space = rect.cols - 4, first = self->cursor > space ? self->cursor - space : 0;
     draw_erase(cells, rect);
     cells_put(cells, rect, 0, 1, (unsigned char)glyph, STYLE_KEY);

@@ -1,7 +1,5 @@
-/* Words for a touch screen, which has buttons in place of keys.
- *
- * Hints and lessons are written once, for a keyboard.  They name a key in parentheses or in a
- * clause of its own, and a touch screen leaves that part out: its buttons say what can be done. */
+/* Removes references to keys from hints.  Hints and lessons are written once, for a keyboard, and
+ * name keys only in parentheses or in a separate clause. */
 #include "tui/widgets/touch.h"
 
 #include <string.h>
@@ -14,8 +12,8 @@ bool touch_is_on(void) {
     return display_traits().is_touch;
 }
 
-/* Returns whether the word of `length` bytes is the name of a key, or asks to press one.
- * `follows_number` says that a number stands before it. */
+/* Returns true if the word names a key or says to press one.  `follows_number` is true if a number
+ * precedes it. */
 static bool is_key_word(const char *word, size_t length, bool follows_number) {
     static const char *const words[] = { "Enter", "Esc", "Space", "Tab", "press", "Press" };
     for (size_t i = 0; i < COUNT_OF(words); i++) {
@@ -55,7 +53,7 @@ static bool names_key(const char *at, const char *end) {
 
 void touch_drop_parentheticals(const char *text, struct text *out) {
     for (const char *at = text; *at != '\0';) {
-        /* The blanks before the parentheses go with them. */
+        /* Also drop the spaces before the parentheses. */
         const char *open = at + strspn(at, " ");
         const char *close = *open == '(' ? strchr(open, ')') : NULL;
         if (close != NULL && names_key(open, close))

@@ -1,21 +1,22 @@
-/* A node for runs.py whose argument, a seed, decides how well it elects.  Half of the seeds give
- * Raft, some of them with a mistake.  With the others a node leads as soon as it has not heard of a
- * leader for a while.  The seed also decides whether it reports terms, leases and its leader. */
+/* A randomized node program for runs.py.  Its argument is a seed that selects the election
+ * algorithm.  Half of the seeds give Raft, sometimes with a bug.  With the other seeds, a node
+ * declares itself leader after a period without a leader.  The seed also selects whether the node
+ * reports terms, leases and its leader. */
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 static struct {
-    bool votes;                 /* it needs a majority */
-    bool terms;                 /* it reports its term */
-    bool leases;                /* it reports a lease with each heartbeat */
-    bool names_leader;          /* it reports whom it follows */
-    bool ignores_better_leader; /* as a leader it ignores most heartbeats of a better one */
-    bool has_long_timers;       /* its timers are long, so that its trace has long gaps */
-    bool stores_nothing;        /* it stores nothing */
-    bool follows_its_vote;      /* it follows whomever it votes for */
-    bool crashes;               /* it exits in its third term as a leader */
+    bool votes;                 /* needs a majority */
+    bool terms;                 /* reports its term */
+    bool leases;                /* reports a lease with each heartbeat */
+    bool names_leader;          /* reports which node it follows */
+    bool ignores_better_leader; /* ignores most such heartbeats */
+    bool has_long_timers;       /* causes long gaps in the trace */
+    bool stores_nothing;
+    bool follows_its_vote;
+    bool crashes; /* exits in its third term as leader */
 } style;
 
 static char name, leader, vote = '-';
@@ -23,13 +24,13 @@ static int nodes, term, election_timeout_ms;
 static unsigned voters;
 static const char *role = "follower";
 
-/* What follows `key` in the line, or "". */
+/* Returns the rest of `line` after `key`, or "". */
 static const char *after(const char *line, const char *key) {
     const char *at = strstr(line, key);
     return at == NULL ? "" : at + strlen(key);
 }
 
-/* to: a name, or 0 for all others. */
+/* Sends a message to node `to`, or to all other nodes if `to` is 0. */
 static void send_message(const char *type, char to) {
     for (char node = 'A'; node < 'A' + nodes; node++) {
         if (node != name && (to == 0 || to == node))
@@ -43,7 +44,7 @@ static void store(void) {
                term, vote);
 }
 
-/* wake_in_ms 0: the timer keeps running. */
+/* If wake_in_ms is 0, the timer keeps running. */
 static void write_state(int wake_in_ms) {
     printf("{\"dest\":\"ringleader\",\"body\":{\"type\":\"state\",\"role\":\"%s\"", role);
     if (style.terms)
@@ -58,7 +59,7 @@ static void write_state(int wake_in_ms) {
     fflush(stdout);
 }
 
-/* These functions return when the node wants to be woken. */
+/* The following functions return the delay of the next wake-up. */
 
 static int lead(void) {
     if (style.crashes && term == 3)

@@ -1,17 +1,18 @@
 /* slow: a search without reductions. */
-/* Three searches must give the same answer: the model checker with all reductions, the same with
- * `--set reduction=no`, and the plain search of lib_reference.c.  An answer is the verdict and,
- * where all holds, the set of decisions and the longest recovery.  They are asked about chosen
- * rings and about random broken elections.  Larger rings are tried by random walks of the plain
- * model: the model checker must be able to go through the same decisions, tick by tick.
+/* Cross-checks three searches: the model checker with all reductions, the model checker with `--set
+ * reduction=no`, and the reference search in lib_reference.c.  They must agree on the verdict and,
+ * if no property is violated, on the set of decisions and the longest recovery.  The inputs are
+ * selected rings and random broken elections.  Larger rings are tested with random walks of the
+ * reference model: the model checker must be able to reach the same decisions, tick by tick.
  *
- *     agree                       a sample; ALL=1: more
- *     agree '-n 2 --set pauses=1'     this ring, in the options of the model checker, with all
- * three answers AGREE_SEEDS=1..5000 agree   these random elections AGREE_WALKS=1..5000 agree these
- * random walks AGREE_ORDERS=1..5000 agree  the rest of a tick in every order, from states on these
- * walks AGREE_STATES=1000000        with any of them: the most states of one search
+ *     agree                        a sample; more with ALL=1
+ *     agree '-n 2 --set pauses=1'  one ring (model checker options); prints all three results
+ *     AGREE_SEEDS=1..5000 agree    these random elections
+ *     AGREE_WALKS=1..5000 agree    these random walks
+ *     AGREE_ORDERS=1..5000 agree   every order of the rest of a tick, from states on these walks
+ *     AGREE_STATES=1000000         the state limit of each search, in any of these modes
  *
- * With AGREE_WALKS or AGREE_ORDERS, all walks are on the ring that is given, if one is.
+ * With AGREE_WALKS or AGREE_ORDERS, a ring on the command line is used for all walks.
  */
 #include <inttypes.h>
 #include <stdarg.h>
@@ -42,8 +43,8 @@
 #include "lib_reference.h"
 #include "lib_rings.h"
 
-/* Besides these, two nodes with every fault and every pair of faults, at any step and between
- * ticks.  `+`: only with ALL=1. */
+/* Two nodes are also tested with every fault and every pair of faults, both at any step and between
+ * ticks.  Rings marked `+` run only with ALL=1. */
 static const char *const small_rings[] = {
     "-n 3 --quorum majority --set kills=1",
     "-n 3 --quorum majority --set partitions=1",
@@ -90,21 +91,21 @@ static const char *const small_rings[] = {
     "+-n 4 --quorum majority --set cuts=1,between-ticks",
 };
 
-/* Rows of README.md that have walks of their own. */
+/* The rows of README.md that get dedicated random walks. */
 static const char *const large_rings[] = {
     "-n 5 --quorum majority --set pauses=1,cuts=1,between-ticks",
     "-n 5 --quorum active --set pauses=1,cuts=1,between-ticks",
 };
 
-/* ---- the three answers ---- */
+/* ---- the three searches ---- */
 
 struct search_result {
     const char *name;
     uint64_t states;
-    bool is_stopped;        /* at the limit of states */
-    bool is_partial;        /* it has not followed all moves */
+    bool is_stopped;        /* reached the state limit */
+    bool is_partial;        /* some moves were not followed */
     enum property violated; /* PROPERTY_COUNT: none */
-    int recovery_ticks;     /* REFERENCE_NEVER: a leader may never come */
+    int recovery_ticks;     /* REFERENCE_NEVER: unbounded */
     struct decisions decisions;
 };
 
@@ -156,7 +157,7 @@ static bool is_tick(struct move move) {
     return move.kind == MOVE_TICK || move.kind == MOVE_TICK_LATE;
 }
 
-/* Where time jumps, the ticks in between count, too. */
+/* If a move skips ticks, the skipped ticks are collected too. */
 static enum expansion collect(void *context, const uint8_t *packed, size_t bytes, bool alone,
                               struct successors *out) {
     struct explore_state state;
@@ -206,7 +207,8 @@ static void to_units(int64_t *time_us) {
         *time_us /= EXPLORE_UNIT_US;
 }
 
-/* What `--set start=any` stands for is not documented in detail, so the plain search is told. */
+/* Passes the start states of `--set start=any` to the reference search, because they are not
+ * documented in detail. */
 static void set_arbitrary_start(uint64_t start, struct elect nodes[]) {
     for (struct elect *e = nodes; e < nodes + checker_config.elect.nodes; e++) {
         explore_set_arbitrary_state(&checker_config, &start, e);
@@ -260,7 +262,7 @@ static struct search_result run_reference(const char *options) {
     return search_result;
 }
 
-/* ---- comparing them ---- */
+/* ---- comparison ---- */
 
 static int tests, failures;
 
@@ -289,7 +291,7 @@ static void print_result(const struct search_result *self) {
            self->recovery_ticks);
 }
 
-/* Does `other` find all that `self` finds? */
+/* Returns true if `other` finds everything that `self` finds. */
 static bool is_subset(const struct search_result *self, const struct search_result *other) {
     if (is_unsafe(self) || is_unsafe(other))
         return is_unsafe(other);
@@ -303,8 +305,8 @@ static bool is_subset(const struct search_result *self, const struct search_resu
     return missing == 0 && self->recovery_ticks <= other->recovery_ticks;
 }
 
-/* With broken rules, `unused acks` may reach a plan that no behaviour has (seed 997).  That hides
- * no violation. */
+/* With broken rules, the reduction `unused acks` may reach a plan that no real behaviour has (seed
+ * 997).  This hides no violation. */
 static void clear_plans(struct search_result *self) {
     struct decisions all = self->decisions;
     self->decisions = (struct decisions){ 0 };
@@ -333,14 +335,14 @@ static struct outcome compare(const char *options, bool allows_more_plans) {
         return (struct outcome){ .kind = TOO_LARGE };
     }
     struct search_result plain = run_reference(options);
-    /* a reduction may put off the move that violates, and a random walk may have found it */
+    /* A reduction may postpone the violating move, and a random walk may have found it. */
     states_max *= 64;
     struct search_result reduced = run_model_checker("all reductions", options, REDUCE_ALL);
     states_max /= 64;
 
-    /* Of several violated properties, each search may meet another one first.  Where terms rise
-     * without end, the plain search follows them to another height.  And it finds the longest
-     * recovery, but does not know what L1 allows. */
+    /* If several properties are violated, each search may find a different one first.  If terms
+     * rise without bound, the reference search stops at a different term.  It also computes the
+     * longest recovery, but does not know the bound of the recovery property. */
     bool agree = !reduced.is_stopped &&
                  (reduced.violated == PROPERTY_COUNT) == (full.violated == PROPERTY_COUNT);
     agree &= is_subset(&full, &reduced);
@@ -362,7 +364,7 @@ static void compare_small(const char *options) {
               is_large ? ": too many states" : "");
 }
 
-/* Pauses and late messages have the most states: the sample has no two of them. */
+/* Pauses and late messages produce the most states, so the sample never combines two of them. */
 static void compare_pairs(bool all, const char *ring) {
     const unsigned slow = 1u << BOUND_PAUSES | 1u << BOUND_LATE;
     for (int a = 0; a < BOUND_COUNT; a++) {
@@ -377,12 +379,12 @@ static void compare_pairs(bool all, const char *ring) {
 
 /* ---- random broken elections ---- */
 
-/* Of the random elections and of the random walks, one in five. */
+/* Returns true for one in five random elections and random walks. */
 static bool is_between_ticks(uint64_t seed) {
     return seed % 5 == 0;
 }
 
-/* The first of this seed that is small enough. */
+/* Compares the first election generated from `seed` that is small enough. */
 static struct outcome compare_random_election(uint64_t seed) {
     struct rng rng;
     rng_init(&rng, seed);
@@ -427,11 +429,11 @@ static void compare_random_elections(uint64_t first, uint64_t last) {
 enum { SLOTS = 1 << 18 };
 
 static struct {
-    uint32_t number; /* of the search */
+    uint32_t number; /* search number */
     uint32_t states;
     struct slot {
         uint64_t fingerprint;
-        uint32_t number; /* of the search that has used the slot */
+        uint32_t number; /* the search that last used this slot */
     } slot[SLOTS];
 } seen;
 
@@ -440,7 +442,7 @@ static void clear_seen(void) {
     seen.states = 0;
 }
 
-/* The slot of the state with this mark, or a free one for it. */
+/* Returns the slot of the state with this mark, or a free slot. */
 static struct slot *slot_of(const uint8_t *packed, size_t bytes, int mark) {
     const uint64_t fingerprint = search_fingerprint(packed, bytes) + (uint64_t)mark;
     uint32_t at = fingerprint % SLOTS;
@@ -450,7 +452,7 @@ static struct slot *slot_of(const uint8_t *packed, size_t bytes, int mark) {
     return &seen.slot[at];
 }
 
-/* Has this search not yet seen it?  Then it has now. */
+/* Marks the state as seen.  Returns true if the current search had not seen it. */
 static bool is_new(const uint8_t *packed, size_t bytes, int mark) {
     struct slot *slot = slot_of(packed, bytes, mark);
     if (slot->number == seen.number)
@@ -460,16 +462,16 @@ static bool is_new(const uint8_t *packed, size_t bytes, int mark) {
     return true;
 }
 
-/* The moves of a state, and where they lead. */
+/* The moves of a state and their successor states. */
 struct transitions {
-    int count; /* 0: one of them violates something */
+    int count; /* 0: some move violates a property */
     struct move move[MOVES_MAX];
     const uint8_t *to[MOVES_MAX];
-    uint16_t bytes[MOVES_MAX]; /* 0: it leaves the bounds */
+    uint16_t bytes[MOVES_MAX]; /* 0: the move exceeds the bounds */
     uint8_t space[];
 };
 
-/* The caller frees them. */
+/* The caller frees the result. */
 static struct transitions *transitions_from(struct explore_config *config, const uint8_t *packed,
                                             size_t bytes) {
     static struct explore_state state;
@@ -495,10 +497,10 @@ static size_t pack_start(uint32_t start, uint8_t packed[PACK_BYTES_MAX]) {
     return out.used;
 }
 
-static const char *fixed_ring; /* for all walks; NULL: each has its own */
+static const char *fixed_ring; /* used for all walks; NULL: a random ring per walk */
 
-/* Seeds `c`, and makes `checker_config` the given ring, or else one of three to five nodes with up
- * to three faults.  One in three of those has flaws. */
+/* Seeds `c` and sets `checker_config` to the fixed ring, or else to a random ring with three to
+ * five nodes and up to three faults.  One in three random rings has flaws. */
 static void choose_large_ring(struct rng *c, uint64_t seed, char *options, size_t size) {
     rng_init(c, seed);
     if (fixed_ring != NULL) {
@@ -523,11 +525,11 @@ static void choose_large_ring(struct rng *c, uint64_t seed, char *options, size_
 
 static struct {
     struct reference_walk walk;
-    bool may_save_faults; /* that had no effect on the walk */
-    int ticks_max;        /* how far it could be followed */
+    bool may_save_faults; /* may omit faults that did not affect the walk */
+    int ticks_max;        /* the furthest tick reached */
 } following;
 
-/* Is the state as the walk was, while these ticks pass? */
+/* Returns true if the state matches the walk during these ticks. */
 static bool is_as_walked(const struct explore_state *state, int tick, int ticks) {
     for (int k = 0; k < ticks && tick + k < following.walk.ticks; k++) {
         const struct decision decision = decision_after(state, k);
@@ -540,11 +542,11 @@ static bool is_as_walked(const struct explore_state *state, int tick, int ticks)
     return true;
 }
 
-/* Has it only such faults as the walk has in this tick? */
+/* Returns true if the state has only faults that the walk has in this tick. */
 static bool is_near_walk(const struct explore_state *state, int tick) {
     const struct reference_walk *walk = &following.walk;
     const struct reference_hint *hint = &walk->hint[tick];
-    /* the fate of an acknowledgement may be chosen when it is sent */
+    /* The outcome of an acknowledgement may be chosen when it is sent. */
     const int later = tick + (following.may_save_faults ? checker_config.ticks.hop : 0);
     for (int k = 0; k < BOUND_COUNT && later < walk->ticks; k++) {
         if (state->faults_left[k] < walk->decision[later].left[fault_of[k]])
@@ -561,9 +563,9 @@ static bool is_near_walk(const struct explore_state *state, int tick) {
     return true;
 }
 
-/* Can the model checker go on from this state through the rest of the walk's decisions, and to a
- * violation if the walk ends in one?  An earlier violation will do, for that ends a search; so will
- * a limit. */
+/* Returns true if the model checker can reproduce the walk's remaining decisions from this state,
+ * and its final violation if there is one.  An earlier violation or a limit also counts, because
+ * both end a search. */
 static bool can_follow(const uint8_t *packed, size_t bytes, int tick) {
     static struct explore_state state;
     const struct reference_walk *walk = &following.walk;
@@ -578,7 +580,7 @@ static bool can_follow(const uint8_t *packed, size_t bytes, int tick) {
         return false;
 
     struct transitions *transitions = transitions_from(&checker_config, packed, bytes);
-    int ticks[MOVES_MAX]; /* that each move takes; -1: it leaves the walk */
+    int ticks[MOVES_MAX]; /* duration of each move; -1: diverges from the walk */
     for (int k = 0; k < transitions->count; k++) {
         ticks[k] = is_tick(transitions->move[k]) ? transitions->move[k].a : 0;
         if (!is_as_walked(&state, tick, ticks[k]))
@@ -611,7 +613,7 @@ static enum result follow_a_walk(uint64_t seed) {
     const struct reference_query query = reference_query();
     reference_walk(&query, seed, &following.walk);
 
-    /* the first try is much faster, and mostly enough */
+    /* The first attempt is much faster and usually succeeds. */
     if (can_follow_walk(false) && seen.states <= states_max)
         return AGREE;
     if (can_follow_walk(true))
@@ -640,11 +642,13 @@ static void follow_walks(const char *ring, uint64_t first, uint64_t last) {
 
 /* ---- the rest of a tick, in every order ----
  *
- * What one state loses by a wrong order, others mostly reach: a whole search seldom shows it. */
+ * A successor that one state loses through a wrong ordering is usually reached from another state,
+ * so a complete search rarely exposes the bug.
+ */
 
 enum { SOME_ORDERS, EVERY_ORDER };
 
-/* Do some orders reach the state, or the same one with more faults left? */
+/* Returns true if the reduced orders reach this state, possibly with more faults left. */
 static bool is_covered(const uint8_t *packed, size_t bytes) {
     if (slot_of(packed, bytes, SOME_ORDERS)->number == seen.number)
         return true;
@@ -659,7 +663,7 @@ static bool is_covered(const uint8_t *packed, size_t bytes) {
     return false;
 }
 
-/* Marks all states that can follow within the tick.  True: a move violates something. */
+/* Marks all states reachable within the tick.  Returns true if a move violates a property. */
 static bool finish_tick(struct explore_config *config, const uint8_t *packed, size_t bytes,
                         int mark, int *missed) {
     if (bytes == 0 || seen.states > states_max || !is_new(packed, bytes, mark))
@@ -676,7 +680,7 @@ static bool finish_tick(struct explore_config *config, const uint8_t *packed, si
     return violates;
 }
 
-/* What `order of steps` loses from here, or NULL. */
+/* Describes what the reduction `order of steps` loses from this state, or returns NULL. */
 static const char *lost_from(struct explore_config *every, const uint8_t *packed, size_t bytes) {
     int missed = 0;
     clear_seen();
@@ -705,8 +709,8 @@ static void print_state(const uint8_t *packed, size_t bytes) {
     printf("\n");
 }
 
-/* Walks through the states of the model checker, and tries some of those in which it leaves out a
- * move. */
+/* Walks randomly through the model checker's states, and tests some of the states in which the
+ * reduction omits a move. */
 static bool keeps_all_orders(uint64_t seed, uint64_t *tried) {
     struct rng rng;
     char options[400];
@@ -758,7 +762,7 @@ static void try_orders(const char *ring, uint64_t first, uint64_t last) {
               ring != NULL ? ring : "random rings", tried);
 }
 
-/* ---- what is compared ---- */
+/* ---- test selection ---- */
 
 static void compare_all(bool all) {
     limit_states(400000);

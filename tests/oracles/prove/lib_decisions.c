@@ -1,4 +1,4 @@
-/* Decisions and sets of them, for both searches: see lib_reference.h. */
+/* Decisions and decision sets, shared by both searches.  See lib_reference.h. */
 #include <stdlib.h>
 #include <string.h>
 

@@ -1,5 +1,4 @@
-/* See lib_reference.h: written from the descriptions only, and with no code of src/bench/explore.
- */
+/* The reference search.  See lib_reference.h; it must not use code from src/bench/explore. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -26,25 +25,25 @@ struct packet {
     bool is_late;
 };
 
-/* What the judges remember. */
+/* The state of the safety checks. */
 struct history {
-    uint8_t leaders[TERMS];   /* S1: who has led in it, one bit each */
-    uint8_t term[N];          /* S3: of its last vote */
-    uint8_t granted, grantee; /* S3: the highest term of a lease, and whose */
-    uint8_t votes[N][TERMS];  /* S3, S4: for whom it has voted in it, one bit each */
-    uint8_t bound_to[N];      /* S5: one bit, or 0 once that vote is over */
-    uint8_t voters[N];        /* S5: the active list when its lease was granted */
-    uint8_t announced[N];     /* S6: terms in which it has sent a heartbeat, one bit each */
-    uint8_t written, writer;  /* S8: the last write that was accepted */
+    uint8_t leaders[TERMS];   /* election safety: bitmask of each term's leaders */
+    uint8_t term[N];          /* vote and term: the term of each node's last vote */
+    uint8_t granted, grantee; /* vote and term: the highest lease term, and its holder */
+    uint8_t votes[N][TERMS];  /* bitmask of each node's votes in each term */
+    uint8_t bound_to[N];      /* lease within votes: one bit, or 0 after the vote expired */
+    uint8_t voters[N];        /* lease within votes: the active list at the grant */
+    uint8_t announced[N];     /* known leader: bitmask of the terms with a heartbeat */
+    uint8_t written, writer;  /* fencing: the last accepted write */
 };
 
-/* Every clock shows 0: all times count from now. */
+/* All times are relative to now: every clock reads 0. */
 struct cluster {
     struct node {
-        struct elect elect; /* of a dead node: zeros, but for `hard_state` */
+        struct elect elect; /* zeroed while the node is down, except `hard_state` */
         uint8_t status, rate;
         uint8_t unwritten;  /* the term of the write before which it paused, or 0 */
-        int64_t vote_until; /* S5: the end of its last vote, which a crash does not end */
+        int64_t vote_until; /* expiry of its last vote, which survives a crash */
     } node[N];
     struct node_set blocked[NODES_MAX];
     struct membership_manager active;
@@ -59,9 +58,9 @@ static const struct reference_query *query;
 static const struct timers *timers;
 static uint8_t nodes;
 static struct reference_result result;
-static bool is_beyond_term_max; /* the move that is being made has led above the highest term */
+static bool is_beyond_term_max; /* the current move exceeded the highest term */
 
-static uint32_t renewable_term; /* of the lease that the node held before this step, or 0 */
+static uint32_t renewable_term; /* term of the node's lease before this step, or 0 */
 
 #define EACH_NODE(i) for (uint8_t i = 0; i < nodes; i++)
 
@@ -92,7 +91,7 @@ static struct decision decision_of(const struct cluster *w) {
     return decision;
 }
 
-/* ---- the judges ----------------------------------------------------------------- */
+/* ---- property checks ---- */
 
 static bool is_checked(int property) {
     return (query->checked >> property & 1) != 0;
@@ -103,7 +102,7 @@ static void require_property(int property, bool holds) {
         result.violated = property;
 }
 
-/* The textbook ring does not promise that terms tell leaders apart. */
+/* The textbook ring does not guarantee a single leader per term. */
 static bool has_quorum(void) {
     return query->config.policy != QUORUM_NONE;
 }
@@ -136,7 +135,7 @@ static void check_lease(struct cluster *w, uint8_t leader, uint32_t term, unsign
 
     unsigned voters = 0;
     EACH_NODE(i) voters |= (h->votes[i][term] >> leader & 1u) << i;
-    /* a vote for an earlier heartbeat does not carry this lease */
+    /* A vote for an earlier heartbeat does not support this lease. */
     require_property(4, is_majority(voters & votes, w->active.members.bits));
     if (is_checked(5))
         h->voters[leader] = (uint8_t)w->active.members.bits;
@@ -149,7 +148,7 @@ static void note_valid_vote(struct cluster *w, uint8_t i, uint8_t to, int64_t un
     w->node[i].vote_until = until;
 }
 
-/* A node that starts keeps only the vote that it knows of. */
+/* A restarted node keeps only its stored vote. */
 static void check_start(struct cluster *w, uint8_t i) {
     const struct elect *elect = &w->node[i].elect;
     check_vote(w, i, elect->hard_state);
@@ -185,7 +184,7 @@ static void check_instant(struct cluster *w) {
         }
         require_property(2, ++leaders == 1);
         unsigned bound = 0;
-        EACH_NODE(i) { /* for the rest of the lease, since no renewal is sure to come */
+        EACH_NODE(i) { /* for the rest of the lease, since a renewal may never come */
             const struct node *voter = &w->node[i], *holder = &w->node[leader];
             if (voter->vote_until * holder->rate >= holder->elect.lease_until_us * voter->rate)
                 bound |= (w->history.bound_to[i] >> leader & 1u) << i;
@@ -208,9 +207,9 @@ static bool reaches(const struct cluster *w, uint8_t from, uint8_t to) {
     return w->node[from].status == UP && w->node[to].status == UP && !set_has(w->blocked[from], to);
 }
 
-/* L1: if the running nodes of a quorum all reach each other, one node must lead.  And if they have
- * no link to or from another running node, they must all acknowledge one of them.  The active list
- * will come to hold the nodes that are not dead. */
+/* The recovery property: if a quorum of running nodes is fully connected, some node must lead.  If
+ * that quorum has no link to or from another running node, all its nodes must follow one of them.
+ * The active list eventually contains exactly the nodes that are not down. */
 static bool is_leader_missing(const struct cluster *w) {
     unsigned voters = 0;
     bool is_led = false;
@@ -243,7 +242,7 @@ static bool is_leader_missing(const struct cluster *w) {
     return false;
 }
 
-/* ---- what can happen ------------------------------------------------------------ */
+/* ---- transitions ---- */
 
 static bool is_cut(const struct cluster *w, const struct packet *packet) {
     return set_has(w->blocked[packet->message.from], packet->to);
@@ -300,20 +299,20 @@ static int64_t aged(int64_t time, int64_t by, int64_t oldest) {
     return time == TIME_PAST ? time : time_max(time - by, oldest);
 }
 
-/* A heartbeat that is this old gives no lease, and no later heartbeat is due H after it. */
+/* Returns the age at which a heartbeat no longer gives a lease or schedules the next heartbeat. */
 static int64_t too_old(void) {
     return -time_max(timers->lease_us, timers->heartbeat_us + 1);
 }
 
-/* To be called before the nodes age.  `candidate` has made the attempt that `hop_sent_us` tells of.
- */
+/* Call this before the nodes are aged.  `candidate` made the attempt that `hop_sent_us` refers
+ * to. */
 static void age_message(const struct cluster *w, struct message *m, uint8_t candidate) {
     const int64_t slowest = time_max(timers->hop_timeout_us, timers->heartbeat_us) + 1;
     if (!m->direct)
         m->hop_sent_us = aged(m->hop_sent_us, w->node[candidate].rate, -slowest);
     if (m->kind != MESSAGE_HEARTBEAT)
         return;
-    /* Its origin knows its last heartbeat by this equation, however old it is. */
+    /* The origin recognizes its last heartbeat by this equality, regardless of age. */
     const struct node *origin = &w->node[m->origin];
     if (origin->status != DOWN &&
         m->sent_us + timers->heartbeat_us == origin->elect.next_heartbeat_us)
@@ -323,7 +322,7 @@ static void age_message(const struct cluster *w, struct message *m, uint8_t cand
         m->sent_us = LONG_AGO;
 }
 
-/* A time in the past stops ageing once every deadline that elect.c counts from it is over. */
+/* A past timestamp stops ageing once all deadlines that elect.c derives from it have expired. */
 static void advance_tick(struct cluster *w) {
     for (int k = 0; k < w->packet_count; k++) {
         struct packet *packet = &w->packet[k];
@@ -358,7 +357,8 @@ static void advance_tick(struct cluster *w) {
         active->pending[k].ready_us = aged(active->pending[k].ready_us, query->tick, 0);
 }
 
-/* A hop's number only serves to find the entry that waits for it: let it be that entry's place. */
+/* A hop number only identifies its pending entry, so it is normalized to the index of that
+ * entry. */
 static void renumber_hops(struct cluster *w) {
     for (int k = 0; k < w->packet_count; k++) {
         struct message *message = &w->packet[k].message;
@@ -385,7 +385,7 @@ static int queue_of(const struct packet *packet) {
     return (packet->is_late * N + packet->message.from) * N + packet->to;
 }
 
-/* Drops what cannot arrive, and sorts the rest by link, each link in its order. */
+/* Drops undeliverable messages and sorts the rest by link, keeping each link's order. */
 static void sort_packets(struct cluster *w) {
     for (int k = w->packet_count; k-- > 0;) {
         const struct packet *packet = &w->packet[k];
@@ -401,9 +401,9 @@ static void sort_packets(struct cluster *w) {
     }
 }
 
-/* ---- states as bytes, and all that have been seen ------------------------------- */
+/* ---- state encoding and the visited set ---- */
 
-/* One pass over the fields both writes and reads them. */
+/* The same pass over the fields serves for encoding and decoding. */
 static struct {
     uint8_t *at;
     bool reads;
@@ -421,7 +421,7 @@ static void codec_time(int64_t *time) {
     codec.at += sizeof few;
 }
 
-/* No node reads `why`. */
+/* Omits the message's reason, which no node reads. */
 static void codec_message(struct message *m) {
     SMALL(m->kind), SMALL(m->from), SMALL(m->origin), SMALL(m->votes.bits);
     SMALL(m->direct), SMALL(m->term), SMALL(m->needed_term), SMALL(m->hop);
@@ -443,7 +443,7 @@ static void codec_node(struct node *node) {
     }
 }
 
-/* No node reads the version of the active list. */
+/* Omits the version of the active list, which no node reads. */
 static void codec_cluster(struct cluster *w) {
     EACH_NODE(i) codec_node(&w->node[i]), SMALL(w->blocked[i].bits);
     struct membership_manager *active = &w->active;
@@ -467,16 +467,16 @@ static void codec_cluster(struct cluster *w) {
 static struct {
     struct state_seen {
         uint8_t *bytes;
-        uint32_t length, next; /* the next in its bucket, plus one */
+        uint32_t length, next; /* index + 1 of the next state in the bucket */
         int16_t recovery_ticks;
     } * v;
-    uint32_t *bucket; /* the first in it, plus one */
+    uint32_t *bucket; /* index + 1 of each bucket's first state */
     struct edge {
         uint32_t from, to;
         bool is_tick;
-    } * edge; /* the moves that are neither a fault nor the end of one */
+    } * edge; /* moves other than faults and repairs */
     size_t edge_count, edge_capacity;
-    uint32_t current; /* whose moves are being made */
+    uint32_t current; /* the state being expanded */
 } seen;
 
 static uint32_t find_or_add(struct cluster *w) {
@@ -506,7 +506,7 @@ static uint32_t find_or_add(struct cluster *w) {
 
 enum cause { BY_STEP, BY_TIME, BY_FAULT, BY_TIME_AND_FAULT };
 
-/* A random walk keeps one of the states that it can reach, each with the same chance. */
+/* A random walk picks one successor uniformly at random. */
 static struct {
     struct rng rng;
     bool is_on, wants_fault, has_ticked;
@@ -545,7 +545,7 @@ static void reach(struct cluster *w, enum cause cause) {
 
 static struct cluster now, next;
 
-/* Begins a move: `next` is as `now`. */
+/* Copies `now` to `next`. */
 static struct cluster *begin_move(void) {
     return memcpy(&next, &now,
                   offsetof(struct cluster, packet) + now.packet_count * sizeof(struct packet));
@@ -588,7 +588,7 @@ static bool may_arrive(int k) {
     return now.node[packet->to].status == UP && (packet->is_late ? may_fail() : is_first);
 }
 
-/* Requires that it may arrive.  True: time must wait for it. */
+/* The message must be deliverable.  Returns true if time cannot advance before it arrives. */
 static bool move_packet(int k) {
     const struct packet *packet = &now.packet[k];
     dequeue(begin_move(), k);
@@ -612,13 +612,13 @@ static bool move_packet(int k) {
     return packet->age_ticks >= query->hop_ticks;
 }
 
-/* election/membership.h: the first change is made at once, later ones queue. */
+/* As in election/membership.h, the first change is immediate and later changes are queued. */
 static void change_list(struct cluster *w) {
     while (membership_advance(&w->active, 0))
         continue;
 }
 
-/* True: time must wait for this node's timer. */
+/* Returns true if time cannot advance before this node's timer fires. */
 static bool move_timer(uint8_t i) {
     const struct node *node = &now.node[i];
     if (node->status != UP || elect_deadline(&node->elect, &query->config) > 0)
@@ -676,7 +676,7 @@ static void move_links(void) {
     /* The last node is never in `group`, so each split comes once. */
     for (unsigned group = 1; group < (1u << nodes) / 2 && may(REFERENCE_PARTITION); group++) {
         use_fault(REFERENCE_PARTITION);
-        EACH_NODE(i) { /* like the statement `partition`, it replaces all earlier cuts */
+        EACH_NODE(i) { /* like the statement `partition`, this replaces all earlier cuts */
             next.blocked[i].bits =
                 (uint16_t)(group >> i & 1 ? set_all(nodes).bits & ~group : group);
         }
@@ -699,7 +699,7 @@ static void make_all_moves(void) {
         return;
     if (!walk.is_on)
         decisions_add(&result.decisions, decision_of(&now));
-    bool is_fault = false; /* to hold a message back any longer */
+    bool is_fault = false; /* delaying a message any further is a fault */
     for (int k = 0; k < now.packet_count; k++)
         is_fault |= now.packet[k].is_late && may_arrive(k);
     advance_tick(begin_move());
@@ -733,8 +733,8 @@ static void begin(unsigned fast_clocks, uint64_t number) {
     reach(begin_move(), BY_FAULT);
 }
 
-/* For each state, the most ticks to one that lacks a leader (-1: there is no way to such a state).
- * The numbers are raised until nothing changes. */
+/* Computes for each state the maximum number of ticks to a state without a leader (-1 if there is
+ * no such path), by iterating to a fixed point. */
 static int longest_recovery(void) {
     int longest = 0;
     for (bool has_changed = true; has_changed && longest < REFERENCE_NEVER;) {
@@ -805,7 +805,7 @@ static void add_hint(struct reference_hint *hint) {
     }
 }
 
-/* Faults and their ends come more often on some walks than on others. */
+/* The rate of faults and repairs varies from walk to walk. */
 void reference_walk(const struct reference_query *requested, uint64_t seed,
                     struct reference_walk *out) {
     init_search(requested, true);

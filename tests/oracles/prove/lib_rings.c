@@ -1,4 +1,4 @@
-/* See lib_rings.h. */
+/* Parses and generates ring configurations.  See lib_rings.h. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -79,7 +79,7 @@ bool configure(struct explore_config *config, const char *options, unsigned redu
     return explore_configure(config, EXPLORE_UNIT_US);
 }
 
-/* Mostly one that the rule is there for. */
+/* Usually returns a property that the broken rule protects. */
 static const char *random_property(struct rng *c, const char *caught, bool has_quorum) {
     static const enum property all[] = { PROPERTY_ELECTION_SAFETY,    PROPERTY_SINGLE_LEADER,
                                          PROPERTY_VOTE_AND_TERM,      PROPERTY_FENCING,

@@ -1,5 +1,5 @@
-/* Rings in the options of `test --only model`, with further timers in ticks: reading them, and
- * drawing random ones. */
+/* Parses and randomly generates ring configurations, written as options of `test --only model` plus
+ * additional timers in ticks. */
 #pragma once
 
 #include <stdbool.h>
@@ -9,12 +9,13 @@
 #include "core/base/rng.h"
 #include "core/base/text.h"
 
-/* Unlike the model checker: no kill unless it is named, and L1 wherever it applies.  False: the
- * times are too long.  An unknown option ends the program. */
+/* Parses `options` into `config`.  Unlike the model checker, it defaults to no kills and checks
+ * recovery wherever that property applies.  Returns false if the timers are too long.  Exits on an
+ * unknown option. */
 bool configure(struct explore_config *config, const char *options, unsigned reductions);
 
-/* A policy, and from one to `faults_max` faults. */
+/* Appends a random policy and 1 to `faults_max` faults. */
 void add_random_ring(struct rng *c, uint32_t nodes, uint32_t faults_max, struct text *out);
 
-/* Broken rules and timers that may be unsafe, and one property. */
+/* Appends random broken rules, possibly unsafe timers, and one property. */
 void add_random_flaws(struct rng *c, struct text *out);

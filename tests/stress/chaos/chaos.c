@@ -1,12 +1,11 @@
 /* threads: it runs under ThreadSanitizer, too. */
-/* Random commands on real threads at ten times the speed, every event judged.
+/* Runs random commands on real threads at ten times normal speed, and checks every event.
  *
- *   chaos [COMMANDS [FIRST_SEED [SEEDS]]]     defaults: 60 1 6
+ *     chaos [COMMANDS [FIRST_SEED [SEEDS]]]     defaults: 60 1 6
  *
- * Nodes, policy and commands come from the seed; what the threads make of them
- * does not, so a failure prints the events that led to it.  Safety (S1-S8) is
- * judged throughout; then all faults stop and one leader must be agreed on.
- * Speaks TAP, one line a seed.
+ * The seed determines the nodes, the policy and the commands, but not the thread schedule, so a
+ * failure prints the preceding events.  Safety is checked throughout.  Then all faults are
+ * repaired, and the nodes must agree on one leader.  The output is TAP, with one line per seed.
  */
 #include <inttypes.h>
 #include <stdio.h>
@@ -34,7 +33,7 @@
 #include "runtime/threads/pacer.h"
 
 enum { TAIL_EVENTS = 60 };
-#define SETTLE_US (60 * US_PER_S) /* cluster time in which agreement must come at last */
+#define SETTLE_US (60 * US_PER_S) /* cluster time allowed for the final agreement */
 
 struct chaos {
     struct rng chance;
@@ -72,12 +71,12 @@ static void random_groups(struct chaos *self, struct command *out) {
     }
     for (uint8_t i = 0; i < out->group_count; i++) {
         if (set_is_empty(out->group[i]))
-            out->group[i] = left; /* all of them: no cut */
+            out->group[i] = left; /* all nodes in one group: no cut */
         left = set_minus(left, out->group[i]);
     }
 }
 
-/* Healing, reviving and waking come often enough for leaders to be elected. */
+/* Repairs are frequent enough for leaders to be elected. */
 static struct command random_command(struct chaos *self) {
     static const enum command_kind often[] = { COMMAND_HEAL, COMMAND_REVIVE, COMMAND_RESUME,
                                                COMMAND_REVIVE, COMMAND_HEAL };
@@ -179,7 +178,7 @@ static void check_event(struct event_sink *sink, const struct event *event) {
         return;
     }
     if (property_is_liveness(event->property))
-        return; /* real time decides */
+        return; /* depends on real-time scheduling */
     if (!property_applies(event->property, self->header.subject, self->header.elect.policy) ||
         self->violations++ > 0)
         return;
@@ -255,7 +254,7 @@ static void run_commands(struct chaos *self, int commands) {
         }
         const struct command command = random_command(self);
         cluster_submit(self->cluster, &command, 1);
-        if (random_below(self, 10) == 0) { /* the clock is no hiding place either */
+        if (random_below(self, 10) == 0) { /* also pause the clock */
             cluster_pause(self->cluster, true);
             cluster_run_for(self->cluster, 1 + random_below(self, 5000));
             cluster_pause(self->cluster, false);
@@ -265,7 +264,7 @@ static void run_commands(struct chaos *self, int commands) {
     repair_all(self);
 }
 
-/* NULL: all is well. */
+/* Returns a description of the failure, or NULL on success. */
 static const char *run(struct chaos *self, uint64_t seed, int commands) {
     struct err_info info;
     prepare(self, seed);
@@ -275,7 +274,7 @@ static const char *run(struct chaos *self, uint64_t seed, int commands) {
     }
     run_commands(self, commands);
     const int64_t until_us = cluster_now_us(self->cluster) + SETTLE_US;
-    /* What repair_all said has to come first. */
+    /* Wait until the commands of repair_all() have taken effect. */
     while (self->alive.bits != set_all(self->header.elect.nodes).bits &&
            consume_event(self, until_us)) {
     }

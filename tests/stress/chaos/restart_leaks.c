@@ -1,5 +1,5 @@
 /* threads: it runs under ThreadSanitizer, too. */
-/* Ten thousand kills and revivals leave threads, descriptors and memory as they were. */
+/* Tests that ten thousand kills and revivals leak no threads, descriptors or memory. */
 #include <unistd.h>
 
 #include "core/base/text.h"
@@ -24,7 +24,7 @@
 
 enum { NODES = 4, CYCLES = 10000, WARM_UP = 500, GROWTH_KB_MAX = 1024 };
 
-/* Resident memory in KB; -1: unknown, or a sanitizer's, which remembers on purpose. */
+/* Returns the resident memory in KB, or -1 if it is unknown or a sanitizer retains freed memory. */
 static long resident_kb(void) {
     long whole, resident;
     FILE *file = SANITIZED ? NULL : fopen("/proc/self/statm", "r");

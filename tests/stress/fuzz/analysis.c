@@ -1,9 +1,9 @@
-/* Any bytes as the logs of up to four members: whatever they say, in
- * whatever order and by whatever clocks, the analysis keeps the promises of
- * logs/analysis/findings.h.
+/* Fuzzes the log analysis with the logs of up to four members.  The invariants of
+ * logs/analysis/findings.h must hold for any content, order and clock behaviour.
  *
- * The first byte chooses the settings.  Each three that follow are a line: who writes it, of whom
- * and in which term; what it means; and how much later it comes, or how the writer's clock jumps.
+ * The first byte selects the settings.  Each following group of three bytes is one line: its
+ * writer, the member it refers to and the term; its meaning; and its delay or a jump of the
+ * writer's clock.
  */
 #include <stdio.h>
 #include <string.h>
@@ -26,7 +26,7 @@
 
 enum { MEMBERS = 4, LINES_MAX = 200 };
 
-/* The bits of the first byte, above the two that choose among the settings. */
+/* Flags in the first byte.  The two lowest bits select the settings. */
 enum {
     HAS_TERMS = 4,
     WHOLE_SECONDS = 8,
@@ -55,7 +55,7 @@ static const char causes[] = "cause slow\n"
                              "    says    {me} found no quorum\n"
                              "    line    says 26 of\n"
                              "    advice  Count.\n";
-/* As a rule has it; its line says its number in this list. */
+/* Meanings in rule syntax.  A generated line contains its index in this list. */
 static const char *const meanings[] = {
     "leader",
     "leads",

@@ -1,5 +1,4 @@
-/* Goal: no file, whoever hands it over, breaks a command that reads traces.  Method: any bytes go
- * through all of them, each as a command line would start it. */
+/* Fuzzes all commands that read a trace file, each invoked as from the command line. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -27,11 +26,11 @@ static int run_command(int (*command)(const struct options *), char **argv) {
     }
     const int code = command(&options);
     if (code > EXIT_INCONCLUSIVE)
-        abort(); /* nothing here is the environment's fault */
+        abort(); /* a system error is never legitimate here */
     return code;
 }
 
-/* Makes `path` the name of a script that draws the screen once. */
+/* Writes a key script that draws the screen once, and stores its name in `path`. */
 static void write_keys(char *path, size_t bytes) {
     FILE *file = tmpfile();
     if (file == NULL || fputs("screen -\n", file) < 0 || fflush(file) != 0)
@@ -61,7 +60,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     if (!file_type_detect(path, &content) || content != FILE_TYPE_TRACE)
         return 0;
     if (RUN_COMMAND(cmd_explain.main, "explain") == EXIT_USAGE)
-        return 0; /* refused by all */
+        return 0; /* every command would reject it */
     RUN_COMMAND(cmd_explain.main, "explain", "-vv");
     RUN_COMMAND(cmd_explain.main, "explain", "--at", "86400s", "--format", "json");
     RUN_COMMAND(cmd_dashboard.main, "--no-terminal", "--keys", keys, "--at", "86400s", "--view",

@@ -1,7 +1,7 @@
-/* What every fuzz target defines.
+/* The entry point that every fuzz target defines.
  *
- * Returns 0.  Must not keep data, nor depend on an earlier call; it fails by
- * crashing (must, REQUIRE, ENSURE, a sanitizer).
+ * It returns 0, and must neither retain `data` nor depend on earlier calls.  It reports a failure
+ * by crashing (must(), REQUIRE, ENSURE or a sanitizer).
  */
 #pragma once
 

@@ -1,7 +1,5 @@
-/* Any bytes as a script of keys.
- *
- * Nothing may crash; an error points into the text.
- */
+/* Fuzzes the parser of key scripts.  It must not crash, and error positions must lie within the
+ * text. */
 #include <string.h>
 
 #include "unit/all_subjects.h"

@@ -1,5 +1,5 @@
-/* Feeds files to a fuzz target, as libFuzzer does when it is given files: each input that ever
- * mattered is kept in tests/stress/fuzz/corpus. */
+/* Runs a fuzz target on the given files, as libFuzzer does.  The regression inputs are in
+ * tests/stress/fuzz/corpus. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/stat.h>
@@ -13,12 +13,12 @@ int main(int argc, char **argv) {
         if (file == NULL || fstat(fileno(file), &info) != 0)
             return 2;
         const size_t size = (size_t)info.st_size;
-        /* exactly as long as the input, so that a sanitizer sees a read past it */
+        /* Allocate the exact size, so that a sanitizer detects reads past the end. */
         uint8_t *data = malloc(size > 0 ? size : 1);
         if (data == NULL || fread(data, 1, size, file) != size)
             return 2;
         fclose(file);
-        fprintf(stderr, "# %s\n", argv[i]); /* after a crash it is the last line */
+        fprintf(stderr, "# %s\n", argv[i]); /* identifies the input after a crash */
         LLVMFuzzerTestOneInput(data, size);
         free(data);
     }

@@ -1,7 +1,7 @@
-/* Any bytes as a file of rules and, behind a line `%%`, as a log.
+/* Fuzzes the log reader.  The input is a rules file, a line `%%`, and a log.
  *
- * Without such a line all is the log, and the rules are a few plain ones.  The facts keep the
- * promises of logs/read/fact.h, and do not depend on the pieces in which the bytes come.
+ * Without that line, the whole input is the log and default rules apply.  The facts must satisfy
+ * the invariants of logs/read/fact.h, regardless of how the input is split into pieces.
  */
 #include <string.h>
 
@@ -21,7 +21,7 @@ static const char plain_rules[] = "leader  {me} became {w} at term {term}\n"
                                   "follower  ({group}) Entering\n"
                                   "start  :M |...Ready\n";
 
-/* Returns a sum of all that it says. */
+/* Returns a checksum of the log's facts. */
 static uint64_t check_log(const struct log *log) {
     uint64_t sum = strlen(log->source) + strlen(log->stem);
     for (size_t i = 0; i < log->fact_count; i++) {

@@ -1,7 +1,7 @@
-/* Any bytes as a line that a node's program wrote.
+/* Fuzzes the parser of node protocol lines.
  *
- * What is refused is refused in words that are safe to show; what is understood points into the
- * line and holds only nodes that there are.  The answer depends on the line alone.
+ * Error messages must be safe to print.  Parsed values must point into the line and name only
+ * existing nodes.  The result must depend only on the line.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -38,7 +38,7 @@ static void check_error(const struct text *error) {
 
 static void try_line(const struct trace_header *header, const char *line, size_t size) {
     struct parsed_line parsed, again;
-    /* its node's name, and "node protocol: ", stand before it */
+    /* Leave space for the prefix: the node's name and "node protocol: ". */
     struct text error = text_local(EVENT_TEXT_BYTES - 40), same = text_local(EVENT_TEXT_BYTES - 40);
     const bool good = program_parse(header, line, size, &parsed, &error);
     must(good == program_parse(header, line, size, &again, &same), "once so, once so");
@@ -64,7 +64,7 @@ static void try_line(const struct trace_header *header, const char *line, size_t
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     struct trace_header header = { .subject = &subject_program };
-    char *line = malloc(size + 1); /* nothing behind the line may be looked at */
+    char *line = malloc(size + 1); /* exact size, to detect reads past the end */
     if (line == NULL || size > PROGRAM_LINE_BYTES) {
         free(line);
         return 0;

@@ -1,7 +1,5 @@
-/* Any bytes as frames between two members, each behind two bytes of length.
- *
- * Nothing beyond a frame is read, and names are safe to show.
- */
+/* Fuzzes the packet parser with frames between two members, each preceded by a two-byte length.  It
+ * must not read past a frame, and packet names must be safe to print. */
 #include <stdlib.h>
 #include <string.h>
 

@@ -1,5 +1,5 @@
-/* Goal: no saved results, whoever hands them over, break `explain` or reach a terminal raw.
- * Method: any bytes are told in each format and as a report; the JSON must be valid again. */
+/* Fuzzes the reader of saved results.  The results are printed in each format and as a report.
+ * This must not crash or emit raw control characters, and the JSON output must be valid. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

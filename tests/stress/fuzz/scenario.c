@@ -1,8 +1,7 @@
-/* Any bytes as a scenario, and as a statement at the prompt.
+/* Fuzzes the scenario parser, the statement parser and completion.
  *
- * Nothing may crash; an error points into the text; what was understood reads the
- * same when printed and parsed again; completion offers only words that go on from
- * what is there.
+ * They must not crash, and error positions must lie within the text.  Parsed input must survive a
+ * print-and-parse round trip.  Completions must extend the typed prefix.
  */
 #include <string.h>
 
@@ -23,7 +22,7 @@
 
 enum { PRINTED_BYTES = 1 << 20, ERRORS_MAX = 16 };
 
-/* Whoever leads: what a statement comes to can be read in a trace. */
+/* Checks that the statement's commands can be read back from a trace, for every possible leader. */
 static void try_commands(const struct statement *statement, uint8_t nodes) {
     static struct command command[STATEMENT_COMMANDS_MAX], reread;
     struct elect_config ring = { .nodes = nodes };

@@ -1,6 +1,5 @@
-/* Goal: no trace, whoever wrote it, breaks its reader, the judges or `explain`, and what was read
- * is written as it was understood.  Method: every line is read, written, read and written again;
- * its event goes into a monitor and into a record. */
+/* Fuzzes the trace reader, the checkers and `explain`.  Each line must survive a read-write round
+ * trip, and its event is fed to a monitor and a run record. */
 #include <string.h>
 
 #include "unit/all_subjects.h"
@@ -40,7 +39,7 @@ static void read_again(const struct trace_line *record, const struct trace_heade
     must(strcmp(first, second) == 0, "writing twice differs");
 }
 
-/* Reads as far as the trace is valid.  *run is set once there is a header. */
+/* Reads the valid prefix of the trace.  Sets *run once the header has been read. */
 static void read_trace(const uint8_t *data, size_t size, struct run_record **run) {
     static struct trace_line record;
     struct trace_header header = { .subject = &subject_builtin, .elect.nodes = 0 };
@@ -67,7 +66,7 @@ static void read_trace(const uint8_t *data, size_t size, struct run_record **run
         if (record.kind != LINE_EVENT)
             continue;
         if (record.event.t_us < t_us)
-            return; /* session/trace_source.c refuses it */
+            return; /* session/trace_source.c rejects this */
         t_us = record.event.t_us;
         monitor_event(&monitor, &record.event);
         run_record_on_event(*run, &record.event);

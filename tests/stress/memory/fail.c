@@ -1,13 +1,15 @@
-/* Preloaded into the program: plays its command again and again, and each time another allocation
- * fails.  Every one must end in exit code 4 and words (1 and words when something was violated
- * before), or do no harm: then all is as if it had not failed.
+/* A preloaded library that runs the program's command repeatedly, failing a different allocation
+ * each time.  Each run must exit with code 4 and a message (code 1 and a message after an earlier
+ * violation), or behave exactly as without the failure.
  *
- * A place is a chain of calls that allocates.  At each, the first visit fails.
+ * A site is a call stack that allocates.  By default, the first allocation at each site fails.
  *
- *   MEMORY_VISITS  so many of the first visits fail, and the last one
- *   MEMORY_FAIL    only the allocation of this number fails, in this process: for a debugger
+ *     MEMORY_VISITS  fail this many of the first allocations at each site, and the last one
+ *     MEMORY_FAIL    fail only the allocation with this number, without forking (for a debugger)
  *
- * Before main() the process forks; each child goes on into main(), the parent judges. */
+ * The process forks before main().  Each child continues into main(), and the parent checks the
+ * result.
+ */
 #define _GNU_SOURCE
 #include <errno.h>
 #include <execinfo.h>
@@ -29,15 +31,15 @@ void *__libc_calloc(size_t count, size_t bytes);
 void *__libc_realloc(void *old, size_t bytes);
 void *__libc_memalign(size_t alignment, size_t bytes);
 
-/* What a run has allocated so far; shared with the parent. */
+/* Allocation counts of the current run, shared with the parent. */
 static struct counts {
-    _Atomic long all, failed; /* the number of the one that failed; 0: none */
+    _Atomic long all, failed; /* failed: the number of the failed allocation, or 0 */
     _Atomic long visits[SITES_MAX];
 } * counts;
-static _Atomic uintptr_t *sites; /* the hash of each one's calls; shared, and kept over all runs */
+static _Atomic uintptr_t *sites; /* call stack hashes, shared across all runs */
 static struct fault {
-    long number;      /* the allocation of this number fails; 0: none */
-    long site, visit; /* and so does this visit; 0: none */
+    long number;      /* the allocation to fail; 0: none */
+    long site, visit; /* the visit of a site to fail; 0: none */
 } fault;
 
 static long find_site(void) {
@@ -87,8 +89,8 @@ int posix_memalign(void **out, size_t alignment, size_t bytes) {
     return *out != NULL ? 0 : ENOMEM;
 }
 
-/* PCRE2's compiler of machine code can crash if one of its allocations fails, which no caller can
- * prevent.  So it fails as a whole here, and the allocations of PCRE2's interpreter are tried. */
+/* PCRE2's JIT compiler can crash if one of its allocations fails, and callers cannot prevent that.
+ * It is therefore disabled, and the allocations of PCRE2's interpreter are tested instead. */
 int pcre2_jit_compile_8(void *code, uint32_t options) {
     enum { PCRE2_ERROR_NOMEMORY = -48 };
     (void)code;
@@ -101,7 +103,7 @@ struct result {
     char output[2][BYTES_MAX]; /* stdout, stderr */
 };
 
-/* False in the child, which is to go on into main(). */
+/* Returns false in the child, which then continues into main(). */
 static bool run_child(struct fault requested, struct result *out) {
     static int file[2] = { -1, -1 };
     for (int i = 0; i < 2; i++) {
@@ -131,7 +133,7 @@ static bool run_child(struct fault requested, struct result *out) {
     return true;
 }
 
-/* But for lines that tell a speed, or how long something took. */
+/* Compares two outputs, ignoring lines with speeds or durations. */
 static bool is_same(const char *a, const char *b) {
     while (*a != '\0' && *b != '\0') {
         const size_t length = strcspn(a, "\n"), other = strcspn(b, "\n");
@@ -152,7 +154,7 @@ static bool is_acceptable(const struct result *got, const struct result *expecte
         return has_message;
     if (has_message && WEXITSTATUS(got->status) == EXIT_VIOLATED)
         return got->status == expected->status;
-    /* The model checker tells what it has found so far */
+    /* The model checker reports its partial results. */
     if (strstr(got->output[0], "stopped by a limit (memory)") != NULL)
         return true;
     return got->status == expected->status && is_same(got->output[0], expected->output[0]);
@@ -172,7 +174,7 @@ __attribute__((constructor)) static void run_all(void) {
     const long first = visits != NULL ? atol(visits) : 1;
     unsetenv("LD_PRELOAD");
     sites = shared(SITES_MAX * sizeof *sites);
-    (void)backtrace((void *[1]){ NULL }, 1); /* the first one allocates */
+    (void)backtrace((void *[1]){ NULL }, 1); /* the first call allocates */
     counts = shared(sizeof *counts);
     fault.number = one != NULL ? atol(one) : 0;
     if (one != NULL || !run_child(fault, &expected))

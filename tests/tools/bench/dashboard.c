@@ -1,12 +1,10 @@
-/* What the dashboard costs, against htop and btop in the same run on the same kind of
- * terminal (120 x 40): share of a core, bytes a second, first paint, key to paint.
+/* Benchmarks the dashboard against htop and btop on a 120 x 40 terminal: CPU share, bytes per
+ * second, time to first paint, and key-to-paint latency.
  *
- * At rest: a leader is elected, heartbeats travel, nobody presses a key.  First paint
- * and key to paint end with the first pause of QUIET_MS after the bytes began,
- * at the last byte before it: the whole frame has come.  Keys are timed while
- * the cluster's clock is paused; else a frame of the animation would pass for
- * the answer.  htop paints every 1.5 s anyway, btop every 2 s.  One that is not installed
- * is not measured.
+ * The idle measurement has an elected leader, heartbeats and no key presses.  A paint ends at the
+ * last byte before the first pause of QUIET_MS.  Keys are timed with the cluster's clock paused,
+ * because an animation frame would otherwise count as the response.  htop repaints every 1.5 s
+ * regardless of keys, and btop every 2 s.  Programs that are not installed are skipped.
  */
 #include <errno.h>
 #include <poll.h>
@@ -24,10 +22,10 @@ enum {
     STARTS = 5,
     REST_MS = 10000,
     PRESSES = 20,
-    QUIET_MS = 15,          /* less than a frame's distance from the next */
-    FRAME_BYTES_MIN = 1000, /* the first frame is longer than any preparation */
-    RESPONSE_MS = 2000,     /* a key without an answer */
-    SETTLE_MS = 10000,      /* ten nodes elect in 8 s, slowly enough to follow */
+    QUIET_MS = 15,          /* shorter than the gap between frames */
+    FRAME_BYTES_MIN = 1000, /* more than any terminal setup sequence */
+    RESPONSE_MS = 2000,     /* timeout for the response to a key */
+    SETTLE_MS = 10000,      /* ten nodes take 8 s to elect at display speed */
 };
 
 struct cost {
@@ -47,13 +45,13 @@ static int64_t now_ns(void) {
     return clock_ns(CLOCK_MONOTONIC);
 }
 
-/* User and system time of all its threads; -1: not to be had. */
+/* Returns the user and system time of all threads of the process, or -1 if unavailable. */
 static int64_t cpu_ns(pid_t process) {
     clockid_t clock;
     return clock_getcpuclockid(process, &clock) == 0 ? clock_ns(clock) : -1;
 }
 
-/* Bytes that came within ms; 0: none, -1: the terminal is gone. */
+/* Returns the number of bytes read within `ms`, or -1 if the terminal is closed. */
 static ssize_t read_output(int ms) {
     char bytes[1 << 16];
     struct pollfd wait = { .fd = pty.master, .events = POLLIN };
@@ -65,7 +63,7 @@ static ssize_t read_output(int ms) {
     return count > 0 ? count : -1;
 }
 
-/* Take what comes for so long: how many bytes. */
+/* Reads output for `ms` and returns the number of bytes. */
 static int64_t read_output_for(int64_t ms) {
     const int64_t end = now_ns() + ms * 1000000;
     int64_t total = 0;
@@ -78,8 +76,8 @@ static int64_t read_output_for(int64_t ms) {
     return total;
 }
 
-/* From `start` to the end of a frame of at least so many bytes, in ms; negative:
- * none came. */
+/* Returns the milliseconds from `start` to the end of a frame of at least bytes_min bytes, or a
+ * negative value on timeout. */
 static double frame_ms(int64_t start, int64_t bytes_min, int64_t timeout_ms) {
     int64_t total = 0, last = -1;
     while (now_ns() - start < timeout_ms * 1000000) {
@@ -107,7 +105,7 @@ static double median(double *values, int count) {
     return values[count / 2];
 }
 
-/* Starts it; from the fork to the end of its first frame. */
+/* Starts the program.  Returns the time from the fork to the end of its first frame. */
 static double begin(const char *const *args) {
     const struct pty_options setting = { .rows = 40, .cols = 120 };
     const int64_t start = now_ns();
@@ -147,11 +145,11 @@ static double key_to_paint(const char *pause) {
             times[count++] = ms;
         (void)read_output_for(100);
     }
-    /* A median of the few that were answered would flatter. */
+    /* A median of only the answered key presses would be too optimistic. */
     return count == PRESSES ? median(times, count) : -1;
 }
 
-/* pause: keys that stop what moves by itself. */
+/* `pause` holds the keys that stop the animation. */
 static struct cost measure(const char *path, const char *const *args, const char *pause) {
     struct cost cost = { -1, -1, -1, -1 };
     setenv("RINGLEADER", path, 1);
@@ -185,7 +183,7 @@ static bool find(const char *name, char *out, size_t size) {
     return false;
 }
 
-/* Ours first, then those it is compared with. */
+/* ringleader first, then the programs that it is compared with. */
 enum { FIVE, TEN, HTOP, BTOP, PROGRAMS };
 static const char *const names[PROGRAMS] = { "5 nodes", "10 nodes", "htop", "btop" };
 

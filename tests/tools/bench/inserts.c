@@ -1,9 +1,9 @@
-/* Random inserts a second into a plain open-addressing table: what a visited set
- * could do at best if a state cost nothing to make.
+/* Measures random inserts per second into a plain open-addressing table.  This is the upper bound
+ * for a visited set, if generating states were free.
  *
- * usage: inserts STATES TRANSITIONS.  So many inserts, of which STATES are new, in
- * random order, into one table of 64-bit fingerprints, 8 of 10 slots used, one
- * thread, no prefetching.
+ * Usage: inserts STATES TRANSITIONS.  Performs TRANSITIONS inserts, of which STATES are new, in
+ * random order.  The table holds 64-bit fingerprints at a load factor of 0.8.  It uses one thread
+ * and no prefetching.
  */
 #include <stddef.h>
 #include <stdio.h>
@@ -28,11 +28,11 @@ int main(int argc, char **argv) {
     if (states == 0 || inserts < states || table == NULL)
         return 1;
     for (uint64_t i = 0; i < slots; i += 512)
-        table[i] = 0; /* pages are there */
+        table[i] = 0; /* touch the pages */
     uint64_t fresh = 0, random = 1;
     const double began = now_s();
     for (uint64_t i = 0; i < inserts; i++) {
-        /* new ones evenly among old ones, as a search meets them */
+        /* Spread new keys evenly among old keys, as in a search. */
         const bool is_new = (wide)(i + 1) * states / inserts > fresh;
         uint64_t seed = is_new ? fresh : rng_splitmix64(&random) % (fresh == 0 ? 1 : fresh);
         const uint64_t fingerprint = rng_splitmix64(&seed) | 1;

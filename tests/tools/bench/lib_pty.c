@@ -1,2 +1,2 @@
-/* The pty harness of the tty tests, in the programs of this group, too. */
+/* Makes the pty harness of the tty tests available to the benchmarks. */
 #include "tty/lib_pty.c"

@@ -1,16 +1,18 @@
-/* mutants FILE         list the mutants of a C source, one a line: number, line, name
- * mutants FILE NUMBER  print the source with this one change
+/* Generates mutants of a C source file.
  *
- * A mutant is one small change that still looks like the code of this project: another
- * comparison, another operator, a constant one off, an operand or a condition that is
- * always true or always false, a negated answer, a statement or an initialiser left out.
- * Its name is the function and the changed line, [-what goes-]{+what comes+}, so that it
- * stays the same when lines move.  Lines keep their numbers.  Preprocessor lines and
- * whatever stands in REQUIRE, ENSURE and UNREACHABLE are left alone: those are contracts,
- * to weaken one changes nothing that a test could see.
+ *     mutants FILE         lists the mutants, one per line: number, line, name
+ *     mutants FILE NUMBER  prints the source with that mutation applied
  *
- * Not a parser of C: it knows tokens, parentheses, blocks and statements, which is
- * enough here; what it gets wrong does not compile and is counted as such. */
+ * A mutant is one small, plausible change: a different comparison or operator, a constant off by
+ * one, an operand or condition forced to true or false, a negated return value, or an omitted
+ * statement or initializer.  Its name is the function and the changed line, as
+ * [-removed-]{+added+}, so it is stable when lines move.  Line numbers are preserved.  Preprocessor
+ * lines and the arguments of REQUIRE, ENSURE and UNREACHABLE are not mutated, because no test can
+ * detect a weakened assertion.
+ *
+ * This is not a C parser: it knows only tokens, parentheses, blocks and statements.  Invalid
+ * mutants fail to compile and are counted separately.
+ */
 #include <ctype.h>
 #include <stdbool.h>
 #include <stdio.h>
@@ -22,7 +24,7 @@ enum { TOKENS_MAX = 20000, TEXT_MAX = 2000, NAMES_MAX = 5000 };
 struct token {
     size_t at, size;
     char type;     /* i identifier, n number, s string, p operator or bracket */
-    int pair;      /* brackets: the other one */
+    int pair;      /* index of the matching bracket */
     bool block;    /* a brace around statements */
     bool contract; /* within REQUIRE and the like */
 };
@@ -31,8 +33,8 @@ static char *source;
 static size_t source_size;
 static struct token tokens[TOKENS_MAX];
 static int count;
-static int selected, made;   /* mutant numbers, from 1; wanted 0 lists */
-static int function_at = -1; /* token: the name of the function we are in */
+static int selected, made;   /* mutant numbers start at 1; selecting 0 lists all */
+static int function_at = -1; /* token index of the current function's name */
 static unsigned long names[NAMES_MAX];
 
 static void fail(const char *reason) {
@@ -96,7 +98,7 @@ static size_t token_end(size_t at, char *type) {
 }
 
 static void tokenise(void) {
-    bool fresh = true; /* nothing but blanks on this line so far */
+    bool fresh = true; /* only blanks on this line so far */
     for (size_t at = 0; at < source_size;) {
         const char c = source[at];
         if (c == '\n')
@@ -141,7 +143,7 @@ static bool has_type(int i, const char *types) {
     return i >= 0 && i < count && strchr(types, tokens[i].type) != NULL;
 }
 
-/* Of a function, an if or a loop - not of an initialiser. */
+/* Returns true for the brace of a function, an `if` or a loop, but not of an initializer. */
 static bool opens_block(int i) {
     if (!is(i, "{"))
         return false;
@@ -180,7 +182,7 @@ static void pair_brackets(void) {
 
 /* ---- one mutant ------------------------------------------------------------------- */
 
-/* Printed on one line, runs of blanks as one. */
+/* Appends the text on one line, collapsing runs of blanks. */
 static char *add_squeezed(char *out, const char *end, const char *text, size_t size) {
     for (size_t i = 0; i < size && out < end; i++) {
         const bool blank = isspace((unsigned char)text[i]);
@@ -198,7 +200,7 @@ static int line_of(size_t at) {
     return line;
 }
 
-/* The same change of the same words in one function: told apart by a number. */
+/* Counts identical changes within one function, so that their names can be numbered. */
 static int seen_before(const char *name) {
     unsigned long hash = 5381;
     for (; *name != '\0'; name++)
@@ -237,7 +239,7 @@ static void list(size_t from, size_t to, const char *with) {
     putchar('\n');
 }
 
-/* Bytes from..to become `with`, and as many line ends as they had. */
+/* Replaces the bytes from..to with `with`, preserving the number of newlines. */
 static void mutant(size_t from, size_t to, const char *with) {
     if (made == NAMES_MAX)
         fail("too many mutants");
@@ -271,7 +273,7 @@ static void replace_span(int first, int last, const char *with) {
         mutant(tokens[first].at, token_to(last), with);
 }
 
-/* ---- kinds ------------------------------------------------------------------------- */
+/* ---- kinds of mutation ---- */
 
 static void swap_operator(int i) {
     static const char *const swaps[][3] = {
@@ -342,7 +344,7 @@ static int operand_last(int i) {
     return i - 1;
 }
 
-/* a && b: each operand once as if it always held; a || b: as if it never did. */
+/* Replaces each operand of && with true, and each operand of || with false. */
 static void neutral_operands(int i) {
     if (!is(i, "&&") && !is(i, "||"))
         return;
@@ -424,7 +426,7 @@ static void leave_out(int i, int parentheses) {
         snprintf(text, sizeof text, "!(%.*s)", (int)(token_to(end - 1) - tokens[i + 1].at),
                  source + tokens[i + 1].at);
         mutant(tokens[i + 1].at, token_to(end - 1), text);
-        /* Without the last one the function would answer anything: nothing to test. */
+        /* Keep a function's final return statement: without it the result is undefined. */
         if (is(end + 1, "}") && is(tokens[end + 1].pair - 1, ")") &&
             tokens[tokens[end + 1].pair - 1].pair - 1 == function_at) {
             return;

@@ -1,4 +1,5 @@
-/* Which runs a campaign plays, and in which order it gets them.  Most runs are only pretended. */
+/* Tests which runs a campaign executes, and the order in which it receives their results.  Most
+ * runs are fakes. */
 #include "unit/test.h"
 
 #include <unistd.h>
@@ -25,7 +26,7 @@ static void pass(const struct campaign *self, struct campaign_run *run) {
     ++*(int *)run->private_data;
 }
 
-/* Notes the name, and a dot for each time that the run was played. */
+/* Records the run's name, and a dot for each execution. */
 static void note(struct campaign *self, struct campaign_run *run) {
     text_addf(&consumed, "%s%.*s ", run->name, *(int *)run->private_data, "...");
 }
@@ -89,7 +90,7 @@ TEST(the_private_data_of_a_run_comes_back_in_every_mode) {
     }
 }
 
-/* The first run ends only when the third has begun, and so after the second. */
+/* The first run ends only after the third has started, and therefore after the second. */
 static void overtake(const struct campaign *self, struct campaign_run *run) {
     atomic_int *begun = self->context;
 
@@ -114,7 +115,7 @@ TEST(results_arrive_in_order_unless_any_order_is_allowed) {
     assert_true(text_starts_with(run_campaign(&any, no_limits), "1. "));
 }
 
-/* All but the first go on until they are stopped. */
+/* All runs except the first continue until they are stopped. */
 static void linger(const struct campaign *self, struct campaign_run *run) {
     pass(self, run);
     if (run->order.position == 0)

@@ -1,4 +1,5 @@
-/* Results: their conclusion, their table, and what JSON and a sum keep of them. */
+/* Tests campaign results: the conclusion, the table, the JSON round trip and the merging of
+ * shards. */
 #include "unit/test.h"
 
 #include "campaign/results.h"

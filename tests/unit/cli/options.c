@@ -1,5 +1,5 @@
-/* Every option has its value and belongs only to its commands; a bad command line is refused with
- * the reason. */
+/* Tests command-line parsing: option values, the commands that accept each option, and the errors
+ * for invalid command lines. */
 #include <inttypes.h>
 
 #include "cli/full/commands.h"
@@ -26,7 +26,7 @@ __attribute__((constructor)) static void use_all_commands(void) {
     command_set = full_commands;
 }
 
-/* Splits the line at blanks.  The output is the error, or the command and its operands. */
+/* Splits the line at blanks and parses it.  Prints the error, or the command and its operands. */
 static void parse(const char *line, struct text *out) {
     static char buffer[400], *argv[24];
     struct err_info info;
@@ -78,7 +78,7 @@ static void accept(const char *line) {
         fail_msg("%s: %s", line, out.data);
 }
 
-/* "NAME: LINE": the number or the two numbers of that option. */
+/* Parses "NAME: LINE" and prints the one or two numbers of the option NAME. */
 static void number(const char *line, struct text *out) {
     const char *name = text_temp("%.*s", (int)strcspn(line, ":"), line);
     accept(strchr(line, ':') + 1);
@@ -93,7 +93,7 @@ static void number(const char *line, struct text *out) {
     } else if (text_equal(name, "shard")) {
         const struct shard_number part = options_value(&options, name).shard;
         text_addf(out, "%" PRIu64 " %" PRIu64, part.index, part.count);
-    } else { /* every single value has 64 bits, and shares them with `number` */
+    } else { /* every single value has 64 bits and shares its storage with `number` */
         text_addf(out, "%" PRIu64, options_number(&options, name, 0xbad));
     }
 }
@@ -184,7 +184,7 @@ TEST(the_subject_is_specified_the_same_way_in_all_commands) {
                   "test -- redis --help  => help `redis`[...]\n");
 }
 
-/* Of two rows with the same name or letter, only the first would ever be found. */
+/* If two rows had the same name or letter, only the first would be found. */
 TEST(no_command_has_an_option_twice) {
     for (const struct subcommand *const *command = full_commands.list; *command != NULL;
          command++) {

@@ -1,4 +1,4 @@
-/* Random numbers, dates, sets of nodes, exit codes and assertions. */
+/* Tests random numbers, dates, node sets, exit codes and assertions. */
 #include <signal.h>
 #include <sys/types.h>
 #include <sys/wait.h>
@@ -113,7 +113,7 @@ static void write_report(const char *text) {
     (void)!write(report[1], text, strcspn(text, "\n"));
 }
 
-/* In a process of its own. */
+/* Triggers the assertion in a child process. */
 static void fail_assertion(const char *which, struct text *out) {
     char text[256] = "";
     int status;

@@ -1,4 +1,5 @@
-/* Text never overruns its buffer.  Numbers, durations and JSON are read exactly or not at all. */
+/* Tests that text never overruns its buffer, and that numbers, durations and JSON are parsed
+ * exactly or rejected. */
 #include <inttypes.h>
 
 #include "core/base/json.h"
@@ -32,13 +33,13 @@ TEST(a_text_is_cut_between_two_characters) {
     }
     struct text small = text_init(buffer, 3);
     text_add(&small, "a€");
-    text_add(&small, "b"); /* it would fit, but must not follow a gap */
+    text_add(&small, "b"); /* would fit, but must not follow a truncation */
     EXPECT_TEXT(buffer, "a");
 }
 
 static void show(const char *untrusted, struct text *out) {
     text_addf(out, "%s", untrusted);
-    EXPECT_TEXT(text_temp("%s", out->data), out->data); /* a second time changes nothing */
+    EXPECT_TEXT(text_temp("%s", out->data), out->data); /* escaping is idempotent */
     assert_int_equal(text_columns(untrusted), text_columns(out->data));
 }
 
@@ -86,7 +87,7 @@ TEST(a_character_is_valid_up_to_the_limits_of_rfc_3629) {
     assert_int_equal(text_char_length("\xc2\x80", 1), 0);
 }
 
-/* These read a value and write it back.  One that is refused must leave the result untouched. */
+/* These functions parse a value and print it.  A rejected value must leave the result unchanged. */
 enum { UNTOUCHED = 77 };
 
 static void read_unsigned(const char *string, struct text *out) {
@@ -219,7 +220,8 @@ TEST(only_a_similar_word_is_suggested) {
 
 /* ---- JSON ---- */
 
-/* The offset of the first wrong byte, or -1.  A sanitizer notices any read beyond the copy. */
+/* Returns the offset of the first invalid byte, or -1.  Parses a copy, so that a sanitizer detects
+ * reads past the end. */
 static long json_error_offset(const char *text, size_t length) {
     size_t wrong;
     char *copy = memcpy(malloc(length + (length == 0)), text, length);

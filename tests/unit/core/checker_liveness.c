@@ -1,6 +1,10 @@
-/* L1 to L3 are found when they are broken, and demanded nowhere else.  judge_rig.h explains the
- * notation.  With three nodes and quorum majority the lease is 228, and a leader is due within
- *     62 of the start, 84 of a resignation, 372.6 of a leader's crash, 716.6 of any fault. */
+/* Tests that violations of recovery (L1), first election (L2) and stability (L3) are detected, and
+ * that these properties are required only where they apply.  See checker_fixture.h for the
+ * notation.
+ *
+ * With three nodes and quorum majority, the lease is 228.  A leader is required within 62 of the
+ * start, 84 of a resignation, 372.6 of a leader's crash, and 716.6 of any other fault.
+ */
 #include "core/base/macros.h"
 #include "core/base/node.h"
 #include "core/base/text.h"
@@ -72,7 +76,7 @@ TEST(recovery_needs_a_leader_that_has_a_lease_while_all_follow_it) {
 
 TEST(recovery_a_node_follows_until_its_vote_ends_or_it_does_something_else) {
     static const char *const rows[][3] = {
-        /* what B does, the end of A's lease, what is found */
+        /* B's action, the end of A's lease, the expected violation */
         { "", "101", "" },
         { "", "100", "L1" },
         { "B votes for A in term 1 until 100", "101", "L1" },
@@ -133,7 +137,7 @@ TEST(recovery_has_the_shortest_bound_after_a_resignation_that_all_can_hear) {
 
 TEST(recovery_waits_until_no_link_and_no_clock_has_a_fault) {
     static const char *const rows[][3] = {
-        /* a fault, what does not end it, what does */
+        /* a fault, a command that does not end it, a command that does */
         { "loss 1", "loss 0 A > B", "loss 0" },
         { "loss 1 A > B", "loss 0 B > A", "loss 0 A > B" },
         { "loss 3 A > B", "heal", "loss 0" },
@@ -182,7 +186,7 @@ TEST(recovery_is_not_required_of_a_minority) {
                        "8000\n");
 }
 
-/* Here the bound is 853.4, a change of the list waits 267.7, and a join 429.4. */
+/* Here the bound is 853.4, a list change waits 267.7, and a join waits 429.4. */
 TEST(recovery_with_quorum_active_waits_for_the_list) {
     ring_of(3, QUORUM_ACTIVE);
     SCRIPT(check_line, "20 A wins term 1 by ABC until 20000\n"
@@ -208,7 +212,8 @@ TEST(liveness_is_not_checked_with_quorum_none_or_with_unsafe_timers) {
     CHECK_LINE("100000");
 }
 
-/* Only C hears D.  A, B and C are a quorum of four.  The bound is 1183.3, with `active` 2070. */
+/* Only C receives from D.  A, B and C are a quorum of four.  The bound is 1183.3, or 2070 with
+ * `active`. */
 static void half_connected(enum quorum_policy policy) {
     ring_of(4, policy);
     CHECK_LINE("0 cut D > A\n0 cut D > B");

@@ -1,5 +1,5 @@
-/* The monitor, which passes events and violations on, and how it judges nodes that are other
- * people's programs.  judge_rig.h explains the notation. */
+/* Tests the monitor: how it forwards events and violations, and how it checks nodes that are
+ * external programs.  See checker_fixture.h for the notation. */
 #include "core/base/macros.h"
 #include "core/base/node.h"
 #include "core/base/text.h"
@@ -33,7 +33,7 @@ static void monitor_of(enum engine_kind engine) {
     monitor_init(&monitor, &trace.header, &sink);
 }
 
-/* Shows all that the monitor passes on for a line, and the exit code if it is not 0. */
+/* Prints everything that the monitor forwards for a line, and the exit code unless it is 0. */
 static void watch(const char *line, struct text *out) {
     passed_count = 0;
     check_line(line, out);
@@ -94,7 +94,7 @@ TEST(liveness_fails_a_run_on_threads_only_on_request) {
     assert_false(monitor_violation_fails_run(&monitor, &violation));
 }
 
-/* So a recording gets its verdict. */
+/* This is how a recording gets its verdict. */
 TEST(replayed_events_are_counted_but_neither_checked_nor_passed_on) {
     monitor_of(ENGINE_SIM);
     SCRIPT(watch, "1 A leases term 1 by - => 1 lease, 2 S4 after 1, 3 S5 after 1; exit 1");
@@ -117,7 +117,7 @@ TEST(a_failed_expectation_fails_the_run) {
     assert_int_equal(monitor.verdict.exit, 1);
 }
 
-/* ---- programs: two without terms may lead for 25, and a follower may be 1000 early ---- */
+/* ---- programs: two leaders without terms may overlap for 25; a follower may be 1000 early ---- */
 
 static void programs(int recover_ms) {
     trace_begin_programs(put_to_monitor);
@@ -234,7 +234,7 @@ TEST(known_leader_a_node_that_is_followed_must_soon_report_that_it_leads) {
                        "2 B follows A in term 1\n"
                        "3 A leads term 1\n"
                        "3000 C follows B in term 1\n"
-                       "3001 C follows A in term 1\n" /* It does not help to take that back. */
+                       "3001 C follows A in term 1\n" /* Retracting the claim does not help. */
                        "4000\n");
     assert_int_equal(monitor_pending_until_us(&monitor, MS(3001)), MS(4000));
     SCRIPT(check_line, "4000.001 => S6\n"
@@ -297,7 +297,7 @@ TEST(known_leader_is_waived_if_the_leader_is_in_a_later_term_when_notified) {
                        "2 B follows A in term 1\n"
                        "3 A is candidate in term 2\n"
                        "7 A gets from B, term 1\n"
-                       "9000 B follows A in term 1\n" /* No message is on its way now. */
+                       "9000 B follows A in term 1\n" /* No message is in flight now. */
                        "19000 => S6\n");
 }
 
@@ -318,7 +318,7 @@ TEST(known_leader_is_waived_if_the_leader_died_before_it_could_report) {
                        "has not\n");
 }
 
-/* Its lease may have come too late, or its first heartbeat may have got no answer. */
+/* Its lease may have come too late, or its first heartbeat may have gone unanswered. */
 TEST(known_leader_a_candidate_need_not_become_leader) {
     programs(0);
     SCRIPT(check_line, "1 A sends to B\n"
@@ -353,7 +353,7 @@ TEST(known_leader_without_terms_a_follower_must_not_keep_naming_the_wrong_leader
 TEST(known_leader_is_violated_when_another_node_leads_that_term_however_late) {
     programs(0);
     CHECK_LINE("1 A sends to B, term 1\n2 B gets from A, term 1");
-    /* Claims that nothing refutes do not use up the table. */
+    /* Unrefuted claims do not fill up the table. */
     for (int term = 1; term <= CLAIMS_MAX + 1; term++)
         CHECK_LINE("%d B follows A in term %d", term * 2000, term);
 
@@ -418,8 +418,8 @@ TEST(the_messages_of_programs_are_counted_by_type_and_too_many_types_as_one) {
     EXPECT_TEXT(line.data, "[...]\"messages\":{\"t0\":3,\"t3\":1,[...],\"t24\":1,\"...\":5}}");
 }
 
-/* Returns the exit code of a run that never gets the leader which is due after 2 s, and which waits
- * for a core for this share of its time. */
+/* Returns the exit code of a run that must have a leader after 2 s but never gets one, and that
+ * spends `percent` of its time waiting for a CPU. */
 static int exit_under_steady_load(int percent) {
     const int64_t limit_us = 2 * US_PER_S, step_us = 200 * US_PER_MS;
     monitor_of(ENGINE_THREADS);

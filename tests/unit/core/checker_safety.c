@@ -1,5 +1,6 @@
-/* Each of S1 to S8 is found in each way in which it can be broken, and not in the legal run next to
- * that.  judge_rig.h explains the notation.  Runs by hand seldom end well: L1 to L3 are off. */
+/* Tests that each safety property (S1 to S8) is reported for every kind of violation, but not for
+ * the closest legal run.  See checker_fixture.h for the notation.  The liveness properties are off,
+ * because hand-written runs rarely end with a leader. */
 #include "core/base/macros.h"
 #include "core/election/quorum.h"
 #include "core/election/reasons.h"
@@ -91,7 +92,7 @@ TEST(vote_and_term_a_node_votes_for_one_leader_in_a_term) {
                        "for A\n"
                        "410 B votes for C in term 2\n"
                        "420 A votes for A in term 2\n"
-                       /* To be elected is to vote for oneself. */
+                       /* Being elected counts as a vote for oneself. */
                        "430 C is elected in term 3\n"
                        "440 C votes for A in term 3 => S3\n"
                        "450 B is elected in term 2 => S3\n");
@@ -118,7 +119,7 @@ TEST(vote_and_term_a_term_never_falls) {
                        "30 B stops\n"
                        "40 B starts in term 3, voted C => S3\n"
                        "details => vote and term: B fell from term 5 to 3\n"
-                       /* Its votes before the fall still count. */
+                       /* Its votes from before the term fell still count. */
                        "600 B votes for C in term 4 => S3\n"
                        "650 B votes for C in term 4\n");
 }
@@ -299,7 +300,7 @@ TEST(known_leader_remembers_the_last_64_terms) {
                        "3 A sends heartbeat to B, term 65\n"
                        "4 B follows A in term 1 => S6\n"
                        "4 B follows A in term 64\n"
-                       /* An older heartbeat may still be on its way, but is not remembered. */
+                       /* An older heartbeat may still be in flight, but is not remembered. */
                        "5 B sends A's heartbeat to C, term 1\n"
                        "5 A sends heartbeat to B, term 1\n"
                        "6 B follows A in term 1 => S6\n"
@@ -454,7 +455,7 @@ TEST(fencing_the_fence_lets_no_lower_token_pass) {
                        "315 A passes in term 1 => S8\n"
                        "details => fencing: a write with fencing token 1 was accepted after one "
                        "with 3\n"
-                       /* Nor may a write show a token that its node never had. */
+                       /* A write must not carry a token that its node never had. */
                        "316 A bounces in term 3 => S8\n"
                        "details => fencing: A's write shows fencing token 3, with which it never "
                        "wrote\n"

@@ -1,5 +1,5 @@
-/* Stability for programs and real systems: when a leader must stay, and each good reason for
- * it to go. */
+/* Tests the stability property for programs and real systems: when a leader must stay, and each
+ * legitimate reason for it to step down. */
 #include "unit/test.h"
 
 #include "unit/checker_fixture.h"
@@ -27,7 +27,7 @@ static void settle(int ms, char follower) {
     heartbeat(ms + 50, follower);
 }
 
-/* A has B as its only backer from 200 ms on. */
+/* From 200 ms on, B is A's only supporter. */
 static void back_a(void) {
     elect_a();
     CHECK_LINE("20 isolate C\n");
@@ -98,8 +98,8 @@ TEST(each_fault_in_the_majority_exempts_the_leader_for_a_limited_time) {
     }
 }
 
-/* C shows a heartbeat interval of 50 ms and dies, and A shows a timeout of 400 ms.  A leads from
- * 700 ms on. */
+/* C reveals a heartbeat interval of 50 ms and dies, and A reveals a timeout of 400 ms.  A leads
+ * from 700 ms on. */
 static void elect_a_slowly(int delay_ms, bool pauses) {
     trace_begin_programs(put_to_monitor);
     trace.header.programs.stable = true;

@@ -1,4 +1,4 @@
-/* How the monitor judges a subject of which it knows only the table. */
+/* Tests how the monitor checks a subject that is defined only by its `struct subject`. */
 #include "core/base/error.h"
 #include "core/base/node.h"
 #include "core/base/time.h"

@@ -1,5 +1,4 @@
-/* The rules for roles and terms, which are the same for a program and for a system that is polled.
- */
+/* Tests the rules for roles and terms, which are the same for programs and for polled systems. */
 #include "core/trace/event.h"
 #include "core/trace/property.h"
 #include "core/trace/subject.h"

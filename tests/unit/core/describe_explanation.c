@@ -1,6 +1,7 @@
 /* deep: more random cases. */
-/* Every event and every state of a node has an answer to "why?", with its numbers.  trace_rig.h
- * explains the notation.  With five nodes and quorum majority L is 275 and P 280.556. */
+/* Tests that every event and every node state has an explanation with the right numbers.  See
+ * trace_fixture.h for the notation.  With five nodes and quorum majority, L is 275 and P is
+ * 280.556. */
 #include "core/base/macros.h"
 #include "core/base/node.h"
 #include "core/base/text.h"
@@ -52,7 +53,7 @@ static void explain_event(const struct event *event, const struct event *cause,
         &explanation);
 }
 
-/* The event of a line about one node, which is not added to the state. */
+/* Returns the event of a line about one node, without adding it to the state. */
 static struct event event(const char *text) {
     char *line = text_temp("%s", consume_time(text));
     const uint8_t node = node_of(next_word(&line));
@@ -86,7 +87,7 @@ static void assert_line(enum explanation_kind kind, const char *text) {
 
 /* ---- why a node does not lead ---- */
 
-/* A line of a trace, or a time and `why NODE`, which shows the first line of the answer. */
+/* Takes a trace line, or a time and `why NODE`, which prints the first line of the explanation. */
 static void step(const char *line, struct text *out) {
     line = consume_time(line);
     if (!consume(&line, "why")) {
@@ -260,10 +261,10 @@ TEST(every_broken_rule_is_named_in_some_explanation) {
     }
 }
 
-/* ---- no event is without an answer ---- */
+/* ---- every event has an explanation ---- */
 
-/* The first answer has no rule, no formula, no letter for a timer and no bare code of a property,
- * and it still gives a reason. */
+/* Checks that the brief explanation gives a reason without rules, formulas, timer letters or
+ * property codes. */
 static void check_brief_explanation(bool has_reasons) {
     static const char *const unwanted[] = { "(rule ", "rule 0", " = ", "rho", "TH", "(S", "src/" };
     static struct explanation plain;
@@ -281,7 +282,7 @@ static void check_brief_explanation(bool has_reasons) {
     }
 }
 
-/* Of an event that names no node of the ring there is not much to say. */
+/* An event that names no node of the ring needs only a minimal explanation. */
 static void check_explanation(const struct event *about, const struct event *cause,
                               const struct event *sent) {
     const bool is_strange = about->node == NODE_NONE || about->from == NODE_NONE;
@@ -326,7 +327,7 @@ static void check_with_each_cause(const struct event *about) {
     check_explanation(about, &cause, NULL);
 }
 
-/* Returns how many values the member has that shares its byte with `work_kind`. */
+/* Returns the number of values of the member that shares its byte with `work_kind`. */
 static unsigned variants_of(enum system_event_kind kind) {
     if (kind == SYSTEM_EVENT_SERVED || kind == SYSTEM_EVENT_APP_STATUS)
         return 2; /* a bool */
@@ -345,7 +346,7 @@ static unsigned variants_of(enum system_event_kind kind) {
     return kind == SYSTEM_EVENT_WORK ? WORK_ENDS + 1 : (int)properties_in_use();
 }
 
-/* Each kind with each row of each table, and messages between all nodes or between none. */
+/* Checks each event kind with every row of every table, and messages between all nodes or none. */
 static void check_events_of(uint8_t node) {
     const bool all = runs_all_cases();
     for (unsigned i = 0; subjects_event((int)i / DROP_COUNT) != NULL; i++) {

@@ -1,4 +1,5 @@
-/* Each line of a story is true at its time, and a story that is cut to fit keeps what matters. */
+/* Tests that each line of an incident summary is true at its time, and that a shortened summary
+ * keeps the important lines. */
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
@@ -23,15 +24,15 @@ static void put(const struct event *event) {
     state_apply_event(&seen, event);
 }
 
-/* Besides those of trace_rig.h there are the lines `lost N`, which loses N writes, `story`, which
- * tells the steps with their milliseconds, and `rows N`, which tells the brief ones that fit. */
+/* Accepts the lines of trace_fixture.h, and also `lost N` (loses N writes), `story` (prints the
+ * steps with their times in ms) and `rows N` (prints the brief steps that fit in N rows). */
 static void step(const char *text, struct text *out) {
     const char *line = consume_time(text);
     if (text_starts_with(line, "lost ")) {
         struct event event = blank_system_event(SYSTEM_EVENT_LOST, A);
         system_event(&event)->write_count = (uint32_t)strtoul(line + strlen("lost "), NULL, 10);
         const struct subject *subject = seen.subject;
-        seen.subject = &subject_system; /* no other tells of lost writes */
+        seen.subject = &subject_system; /* only this subject reports lost writes */
         incident_on_event(&incident, &seen, &event);
         seen.subject = subject;
         return;
@@ -263,7 +264,7 @@ TEST(a_short_summary_keeps_the_fault_the_new_leader_and_the_damage) {
                  "9000 links are healed; 9200 134 writes lost\n");
 }
 
-/* A real system whose incident is still open after a first, harmless failover. */
+/* Sets up a real system whose incident continues after a first, harmless failover. */
 static void b_has_replaced_a(void) {
     a_leads();
     seen.subject = &subject_system;

@@ -1,6 +1,6 @@
-/* How the ring is doing, in one sentence and at length.  Of nodes that are other people's programs
- * it repeats what they say, and no rule of the built-in election.  trace_rig.h explains the
- * notation. */
+/* Tests the short and long descriptions of the cluster's situation.  For external programs, they
+ * report the programs' own claims and never cite the rules of the built-in election.  See
+ * trace_fixture.h for the notation. */
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/election/config.h"
@@ -39,7 +39,7 @@ static void unstarted(struct elect_config config) {
     begin_view();
 }
 
-/* A hop takes 40.  With quorum majority and five nodes L is 2000, with three 1100. */
+/* A hop takes 40.  With quorum majority, L is 2000 for five nodes and 1100 for three. */
 static void ring_of(uint8_t nodes, enum quorum_policy policy) {
     unstarted(config_of(nodes, policy, (struct timers){ .hop_us = MS(40) }));
     put_line(text_temp("%s start", letters(set_all(nodes)).data));
@@ -55,7 +55,7 @@ static void print_incident(struct text *out) {
     }
 }
 
-/* A line of a trace, or a time and a question. */
+/* Takes a trace line, or a time and a query. */
 static void step(const char *line, struct text *out) {
     static const char *const advice[] = {
         [ADVICE_NONE] = "",
@@ -99,7 +99,7 @@ TEST(the_summary_predicts_the_end_of_a_leader_in_the_minority) {
            "700 summary => D and E are partitioned from A: no quorum with 2 of 5 votes (heal)\n"
            "700 partition A B | C D E\n"
            "700 summary => A has no quorum, but the others must wait until its lease has expired\n"
-           "700 drift C 20000\n" /* Beyond rho nothing is certain. */
+           "700 drift C 20000\n" /* A drift beyond rho voids the guarantees. */
            "700 summary => A cannot renew its lease: it reaches 2 of 5 votes, 3 needed (heal)\n"
            "700 drift C 0\n"
            "3000 C wins term 2 by CDE\n"
@@ -185,7 +185,7 @@ static void send_to_both(uint8_t from, const char *type) {
     }
 }
 
-/* It is 1210, and A has led term 1 for a second. */
+/* Advances to 1210, when A has led term 1 for a second. */
 static void programs(void) {
     trace_begin_programs(fold);
     begin_view();
@@ -274,7 +274,7 @@ TEST(only_the_repeated_messages_of_a_steady_node_are_routine) {
     programs();
     assert_true(view_is_routine(&view, A, "beat", MS(1210)));
     assert_false(view_is_routine(&view, A, "ask", MS(1210)));
-    SCRIPT(step, "1211 B leads term 2"); /* Its first beat is news. */
+    SCRIPT(step, "1211 B leads term 2"); /* Its first heartbeat is not routine. */
     assert_false(view_is_routine(&view, B, "beat", MS(1211)));
     assert_true(view_is_routine(&view, B, "beat", MS(1211) + 1));
 }

@@ -1,5 +1,5 @@
-/* What the rules of the election rest on: the active list, quorums, timers, the leader's duty, the
- * self-check and the tables. */
+/* Tests the building blocks of the election: the active list, quorums, timers, the leader's writes,
+ * the self-check and the rule tables. */
 #include "core/base/macros.h"
 #include "core/base/node.h"
 #include "core/base/require.h"
@@ -20,7 +20,7 @@
 
 static struct {
     struct membership_manager list;
-    uint8_t behind[2 * sizeof(struct membership_change)]; /* must stay as it is */
+    uint8_t behind[2 * sizeof(struct membership_change)]; /* guard bytes that must not change */
 } space;
 
 static void list_of(uint8_t nodes, struct rule_set broken) {
@@ -30,7 +30,8 @@ static void list_of(uint8_t nodes, struct rule_set broken) {
 }
 #define INTACT ((struct rule_set){ 0 })
 
-/* A time, and perhaps `kill XY` or `revive XY`.  Shows the list after all changes that are due. */
+/* Takes a time and optionally `kill XY` or `revive XY`.  Prints the list after all changes that are
+ * due. */
 static void change(const char *text, struct text *out) {
     struct membership_manager *list = &space.list;
     char *line = text_temp("%s", text);
@@ -51,7 +52,7 @@ static void change(const char *text, struct text *out) {
         text_addf(out, ", %s to join", letters(joining).data);
     if (membership_next_change_us(list) != TIME_NEVER)
         text_addf(out, " at %s", ms_of(membership_next_change_us(list)).data);
-    for (int i = list->pending_count; i < NODES_MAX; i++) { /* equal lists are equal bytes */
+    for (int i = list->pending_count; i < NODES_MAX; i++) { /* equal lists must be bytewise equal */
         static const struct membership_change nothing;
         assert_memory_equal(&list->pending[i], &nothing, sizeof nothing);
     }
@@ -123,7 +124,7 @@ TEST(the_membership_has_the_members_the_down_nodes_and_the_highest_granted_term)
     SCRIPT(change, "0 kill DC => list 2: ABC, C to leave at 200\n");
     EXPECT_TEXT(letters(membership_snapshot(&space.list).members).data, "ABC");
     EXPECT_TEXT(letters(membership_snapshot(&space.list).absent).data, "D");
-    membership_on_revive(&space.list, D, MS(10)); /* no member yet, but it must get messages */
+    membership_on_revive(&space.list, D, MS(10)); /* not yet a member, but must receive messages */
     EXPECT_TEXT(letters(membership_snapshot(&space.list).members).data, "ABC");
     EXPECT_TEXT(letters(membership_snapshot(&space.list).absent).data, "-");
 
@@ -206,7 +207,7 @@ static bool reach_each_other(struct node_set set, const struct node_set blocked[
     return true;
 }
 
-/* Against every subset, one after the other. */
+/* Compares with a brute-force search over all subsets. */
 TEST(a_quorum_is_connected_when_all_in_it_reach_each_other) {
     struct rng chance;
     int found = 0;
@@ -240,9 +241,9 @@ TEST(a_quorum_is_connected_when_all_in_it_reach_each_other) {
 
 /* ---- timers ---- */
 
-/* The number of nodes, the policy, and the timers that the user sets. */
+/* Takes the number of nodes, the policy, and the timers that the user sets. */
 static void derive(const char *text, struct text *out) {
-    struct timers t = { .drift_ppm = DRIFT_PPM_DEFAULT, .stagger_us = 1 /* is not the user's */ };
+    struct timers t = { .drift_ppm = DRIFT_PPM_DEFAULT, .stagger_us = 1 /* not a user setting */ };
     char *line = text_temp("%s", text);
     const uint8_t nodes = (uint8_t)next_number(&line);
     const char *word = next_word(&line);
@@ -400,11 +401,11 @@ TEST(in_ticks_an_inequality_names_no_duration) {
     assert_non_null(strstr(buffer, "vote-timeout 1 tick, lease 1.8 ticks"));
 }
 
-/* ---- the leader's duty ---- */
+/* ---- the leader's writes ---- */
 
 static struct write_schedule write_schedule;
 
-/* A state of the node, a time, or `deadline` and a time. */
+/* Takes a node state, a time, or `deadline` and a time. */
 static void work(const char *line, struct text *out) {
     struct leader_write write = { 0 };
     if (node_of(line) != NODE_NONE) {
@@ -448,7 +449,7 @@ TEST(the_fence_refuses_a_token_below_the_highest) {
     assert_true(fence_accepts(&fence, 4));
     assert_false(fence_accepts(&fence, 3));
     assert_false(fence_accepts(&fence, 0));
-    assert_int_equal(fence.highest_token, 4); /* a refusal changes nothing */
+    assert_int_equal(fence.highest_token, 4); /* a refused write changes nothing */
     assert_true(fence_accepts(&fence, 4));
     assert_true(fence_accepts(&fence, UINT32_MAX));
     assert_false(fence_accepts(&fence, UINT32_MAX - 1));

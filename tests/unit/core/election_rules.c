@@ -1,5 +1,5 @@
-/* The rules of the election, one by one, with the instants on both sides of each bound.
- * election_rig.h explains the notation.  TH 10, H 100, L 200, P 300, E 50, D 2. */
+/* Tests each rule of the election, on both sides of every time bound.  See election_fixture.h for
+ * the notation.  The timers are TH 10, H 100, L 200, P 300, E 50 and D 2. */
 #include "core/base/macros.h"
 #include "core/base/node.h"
 #include "core/base/text.h"
@@ -44,7 +44,7 @@ TEST(rule_1_after_a_failed_pre_vote_nodes_ask_directly_in_turns_of_th) {
                  "50 => campaign; pre-vote directly to BC | answers A\n"
                  "A follower, tried 0, bound 80\n"
                  "79\n"
-                 /* Only worse nodes are asked, and slow links change no turn. */
+                 /* Only lower-priority nodes are asked, and slow links do not change the turns. */
                  "B follower, tried 100, answers B, backoff 3\n"
                  "159\n"
                  "160 => campaign; pre-vote directly to C\n"
@@ -53,7 +53,7 @@ TEST(rule_1_after_a_failed_pre_vote_nodes_ask_directly_in_turns_of_th) {
                  "170 => campaign\n"
                  "A follower, tried 0\n"
                  "50 absent B => campaign; pre-vote directly to C | answers A\n"
-                 /* After a vote it begins with the ring again. */
+                 /* After a vote, the node uses the ring again. */
                  "B follower, tried 0, answers B\n"
                  "5 A's heartbeat, direct, sent 4 => store term 1 for A; bound 305; follow A; "
                  "answer A, votes AB | tried never, answers -\n"
@@ -110,7 +110,7 @@ TEST(rule_2_a_vote_that_expires_within_a_round_does_not_stop_a_better_candidate_
                  "10 C's pre-vote, votes AC => drop: not-free\n"
                  "10 A's pre-vote, direct => drop: not-free\n"
                  "10 A's pre-vote => pass to C, votes AB | tried 10\n"
-                 "11 A's heartbeat, term 5 => pass to C\n" /* The vote itself still binds it. */
+                 "11 A's heartbeat, term 5 => pass to C\n" /* The vote still binds the node. */
                  "B candidate, bound 12\n"
                  "10 A's pre-vote => drop: not-free\n");
     assert_int_equal(elect_pre_vote_grace_us(&config, B, ROLE_FOLLOWER, B, false), 0);
@@ -126,7 +126,7 @@ TEST(rule_2_a_candidate_yields_only_to_a_better_one_and_is_then_not_elected) {
                  "8 B's pre-vote, votes ABC => drop: gave-way\n");
 }
 
-/* A better node that asks directly may be half connected, and fail for ever. */
+/* A higher-priority node that asks directly may be half connected, and may never win. */
 TEST(rule_2_a_node_waits_e_for_a_direct_candidate_once_and_then_only_th) {
     ring_of(3, QUORUM_MAJORITY);
     SCRIPT(step, "B follower\n"
@@ -137,7 +137,7 @@ TEST(rule_2_a_node_waits_e_for_a_direct_candidate_once_and_then_only_th) {
                  "65 => campaign; pre-vote directly to C | answers B\n"
                  /* No wait gets shorter. */
                  "66 A's pre-vote, direct => answer A, votes AB | answers -\n"
-                 /* The ring works: E again. */
+                 /* The ring works, so the wait is E again. */
                  "90 A's pre-vote => pass to C, votes AB | tried 90\n");
 }
 
@@ -157,7 +157,7 @@ TEST(rule_3_a_free_node_votes_in_a_higher_term_or_asks_for_one) {
                  "B follower, term 5, voted C, bound 10, tried 9\n"
                  "10 A's heartbeat, need 3 => pass to C, need 6\n"
                  "10 ack 1\n"
-                 "10 A's heartbeat, need 9 => pass to C\n" /* The greater need stays. */
+                 "10 A's heartbeat, need 9 => pass to C\n" /* The higher needed term stays. */
                  "B follower, term 3, voted A, bound 10, tried 9\n"
                  "10 A's heartbeat => pass to C, need 4\n"
                  "B follower, term max, voted C, bound 10, tried 9\n"
@@ -217,7 +217,7 @@ TEST(rule_4_a_term_that_a_voter_needs_is_requested_immediately_by_the_route_that
                  "110 A's heartbeat, sent 100, votes AB, need 4 => lease 300 by AB; "
                  "store term 4 for A; leader by rule 4; bound 410; heartbeat to B "
                  "| beat 210, answers A\n"
-                 /* The fencing token rises only now, and the need is met. */
+                 /* The fencing token rises only now, and the needed term is reached. */
                  "113 A's heartbeat, sent 110, votes AB, need 4, term 4 "
                  "=> lease 310 by AB | answers -\n"
                  "A leader, beat 150, lease 250\n"
@@ -245,7 +245,7 @@ TEST(rule_4_with_quorum_active_a_term_granted_to_another_node_cannot_be_used) {
                  "| beat 110, answers A\n"
                  "A candidate\n"
                  "10 A's heartbeat, votes ABC, granted 0 => leader by rule 4; lease 200 by ABC\n"
-                 /* It is its own. */
+                 /* The term was granted to this node. */
                  "20 A's heartbeat, votes ABC, granted 1, sent 10 => lease 210 by ABC\n"
                  "30 A's heartbeat, votes ABC, granted 2, sent 20 => drop: spent-term; "
                  "store term 3 for A; leader by rule 4; bound 330; heartbeat to B "
@@ -319,7 +319,7 @@ TEST(rule_7_a_node_that_does_not_acknowledge_within_th_is_skipped) {
                  "waiting => A's pre-vote at D until 40\n"
                  "21 ack 3, from D, took 1 => | backoff 0\n"
                  "40\n"
-                 /* Only time skips a node, not a message that comes when it is due. */
+                 /* Only a timeout skips a node, not a message that arrives at the deadline. */
                  "A follower\n"
                  "0 => campaign; pre-vote to B | answers A\n"
                  "10 ack 9\n"
@@ -370,7 +370,8 @@ TEST(rule_7_a_message_that_no_node_accepts_returns_to_or_ends_at_its_origin) {
                  "0 A's heartbeat => pass to C\n"
                  "10 => skip C; pass to A\n"
                  "20 => skip A; drop: unanswered\n"
-                 /* Hop 0 marks an own message that never left; one that came did leave. */
+                 /* Hop 0 marks the node's own message that was never sent; a received message was
+                  * sent. */
                  "30 A's pre-vote, hop 0 => drop: not-free\n");
     ring_of(3, QUORUM_NONE);
     SCRIPT(step, "A candidate, beat 0\n"
@@ -386,7 +387,7 @@ TEST(rule_7_messages_wait_in_parallel_unless_kind_and_origin_are_the_same) {
                  "2 A's pre-vote, votes AB => pass to D, votes ABC | tried 2\n"
                  "3 A's heartbeat, votes AB, sent 1 => store term 1 for A; bound 303; follow A; "
                  "pass to D, votes ABC | tried never\n"
-                 /* One is given up at each step: by kind and origin, not by age. */
+                 /* One message times out per step, ordered by kind and origin, not by age. */
                  "20 => skip D; pass to A\n"
                  "waiting => B's pre-vote at D until 11, A's heartbeat at D until 13, A's "
                  "pre-vote at A until 30\n"
@@ -401,7 +402,7 @@ TEST(rule_7_messages_wait_in_parallel_unless_kind_and_origin_are_the_same) {
                  "waiting => A's heartbeat at C until 15\n"
                  "7 ack 2\n"
                  "waiting\n"
-                 "C follower, tried 0\n" /* The same when they came in the other order. */
+                 "C follower, tried 0\n" /* The same holds if they arrived in the other order. */
                  "1 A's pre-vote, votes AB => pass to D, votes ABC | tried 1\n"
                  "2 B's pre-vote => pass to D, votes BC | tried 2\n"
                  "20 => skip D; pass to A\n"
@@ -455,7 +456,7 @@ TEST(the_last_node_of_the_active_list_leads_in_one_step) {
                      "A follower\n" /* An empty list elects nobody. */
                      "0 absent BCDEFGHIJ, members - => campaign | answers A\n");
     }
-    ring_of(3, QUORUM_NONE); /* The list need not know that the node lives. */
+    ring_of(3, QUORUM_NONE); /* The list need not know that the node is up. */
     SCRIPT(step, "A follower\n"
                  "0 absent ABC => campaign; [...]; lease 200 by A | since 0, beat 100\n");
 }
@@ -511,19 +512,20 @@ TEST(rule_8_after_a_lost_heartbeat_the_leader_asks_directly_until_all_answer) {
                  "103 A's heartbeat, sent 100, votes ABC => drop: overtaken | answers -\n"
                  "104 A's heartbeat, direct, from C, sent 100, votes AC\n"
                  "200 => bound 500; heartbeat to B | beat 300, answers A\n"
-                 "A leader, answers AC\n" /* It does not wait for the absent. */
+                 "A leader, answers AC\n" /* The leader does not wait for absent nodes. */
                  "100 absent B "
                  "=> bound 400; heartbeat directly to C; heartbeat to C | beat 200, answers A\n");
 }
 
-/* Or a lease would rest on votes that were not given for it. */
+/* Otherwise a lease would rest on votes that were not given for it. */
 TEST(rule_8_only_direct_answers_to_the_last_heartbeat_add_up) {
     ring_of(5, QUORUM_MAJORITY);
     SCRIPT(step, "A leader, term 3, bound 500, beat 300, lease 250, token 2, answers AB\n"
                  "210 A's heartbeat, term 3, sent 100, votes AC, direct\n"
                  "210 A's heartbeat, term 2, sent 200, votes AC, direct => drop: other-term\n"
                  "210 A's heartbeat, term 3, sent 200, votes AC => drop: no-quorum\n"
-                 /* An older one counts with a quorum of its own, but the answers stay. */
+                 /* An older heartbeat counts if it has its own quorum, but the collected answers
+                  * stay. */
                  "210 A's heartbeat, term 3, sent 100, votes ACD => lease 300 by ACD\n"
                  "210 A's heartbeat, term 3, sent 200, votes AC, direct "
                  "=> lease 400 by ABC | answers ABC\n"
@@ -577,7 +579,8 @@ TEST(rule_9_the_old_leader_lets_worse_candidates_pass_until_it_votes_or_campaign
                  "300 => campaign; pre-vote directly to BC | answers A, not resigned\n");
 }
 
-/* Or the heartbeat would come after it, and bind the nodes that it has just set free. */
+/* Otherwise the heartbeat would follow the resignation and bind the nodes that were just
+ * released. */
 TEST(rule_9_a_resignation_replaces_a_waiting_heartbeat_of_its_term_and_nothing_else) {
     ring_of(3, QUORUM_MAJORITY);
     SCRIPT(step, "B follower, term 1, voted A, follows, bound 300\n"
@@ -593,7 +596,7 @@ TEST(rule_9_a_resignation_replaces_a_waiting_heartbeat_of_its_term_and_nothing_e
                  "follow A; pass to A, votes ABC | tried never\n");
 }
 
-/* Or the node after a dead one gets the pre-vote first, and is not yet free. */
+/* Otherwise the node after a down node gets the pre-vote first, while it is still bound. */
 TEST(past_a_silent_node_a_release_goes_ahead_of_the_candidate) {
     ring_of(4, QUORUM_MAJORITY);
     SCRIPT(step, "B follower, term 1, voted A, follows, bound 300\n"
@@ -605,7 +608,7 @@ TEST(past_a_silent_node_a_release_goes_ahead_of_the_candidate) {
 
 TEST(with_quorum_none_the_ring_is_that_of_the_textbook) {
     ring_of(3, QUORUM_NONE);
-    /* A worse leader steps down, although it is bound. */
+    /* A lower-priority leader steps down, although it is bound. */
     SCRIPT(step, "B leader\n"
                  "10 A's heartbeat => follower by rule 3; pass to C\n"
                  "A leader\n"
@@ -614,7 +617,7 @@ TEST(with_quorum_none_the_ring_is_that_of_the_textbook) {
                  "A follower, bound 10, tried 9, answers A\n"
                  "10 A's pre-vote => store term 1 for A; candidate by rule 2; bound 310; "
                  "heartbeat to B | since 10, beat 110\n"
-                 /* No node gives way, or asks directly. */
+                 /* No node yields or asks directly. */
                  "B follower, tried 5, answers B\n"
                  "10 A's pre-vote => pass to C, votes AB\n"
                  "B follower, tried 0\n"
@@ -661,7 +664,7 @@ TEST(the_deadline_is_the_first_instant_at_which_time_has_an_effect) {
     }
 }
 
-/* Why the first message of a step was sent. */
+/* Returns the reason of the first message that the step sends. */
 static enum reason send_reason(const char *before, const char *input) {
     struct text ignored = text_local(200);
     set_state(before);
@@ -691,7 +694,7 @@ TEST(a_message_carries_the_reason_for_sending_it) {
     assert_int_equal(send_reason(bound, "10 A's pre-vote"), REASON_HIGHER_PRIORITY);
 }
 
-/* ---- `--break RULE` changes just what the rule's row says ---- */
+/* ---- `--break RULE` changes only what the rule's row describes ---- */
 
 TEST(broken_rules_of_voting) {
     ring_of(3, QUORUM_MAJORITY);
@@ -811,7 +814,7 @@ TEST(a_broken_rule_changes_nothing_where_it_does_not_apply) {
     }
 }
 
-/* The last test of this file: it counts what the others have done. */
+/* This must be the last test in the file, because it checks the coverage of the others. */
 TEST(every_rule_is_broken_by_some_test) {
     tried_without = rule_break(tried_without, RULE_MEMBERSHIP_DELAY); /* in election_parts.c */
     for (enum rule rule = 0; rule < RULE_COUNT; rule++) {

@@ -1,4 +1,4 @@
-/* What the ring does to a message on a link, and to the clock of a node. */
+/* Tests how the network delays, drops and duplicates messages, and how node clocks drift. */
 #include "core/base/rng.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
@@ -42,7 +42,7 @@ static int send(uint8_t from, uint8_t to) {
     return copies;
 }
 
-/* A command, `send X Y`, or `deliver N` for the N-th that was sent. */
+/* Takes a command, `send X Y`, or `deliver N` for the N-th message sent. */
 static void step(const char *line, struct text *out) {
     struct command command;
     if (consume(&line, "send")) {
@@ -177,8 +177,8 @@ TEST(a_change_of_rate_neither_jumps_nor_turns_back) {
     }
 }
 
-/* A day with a rate that changes after 1, 2, 3 … microseconds: the reading is the sum of
- * what ran at each rate, rounded once. */
+/* Simulates a day in which the rate changes after 1, 2, 3 … microseconds.  The reading must be the
+ * exact sum over all rates, rounded once. */
 TEST(however_often_the_rate_changes_nothing_is_lost_to_rounding) {
     struct node_clock clock = { .local_us = 0 };
     int64_t now_us = 0, exact = 0; /* in millionths of a microsecond */

@@ -1,5 +1,5 @@
-/* Statements, conditions, settings and whole files: each is printed as it is read, or refused with
- * its column and what was expected. */
+/* Tests the parsing of statements, conditions, settings and whole files.  Valid input is printed as
+ * it was read.  Invalid input is rejected with its column and the expected tokens. */
 #include "core/base/node.h"
 #include "core/base/reader.h"
 #include "core/base/text.h"
@@ -20,7 +20,7 @@
 #include "unit/scenario_print.h"
 #include "unit/test.h"
 
-/* "4 nodes: ..." before a line; the default is 5. */
+/* Consumes an optional prefix such as "4 nodes: ".  The default is 5. */
 static uint8_t consume_nodes(const char **line) {
     if (strlen(*line) < 2 || !text_starts_with(*line + 2, "nodes: "))
         return 5;
@@ -262,7 +262,7 @@ TEST(a_long_note_is_rejected_and_a_long_word_is_quoted_in_part) {
     EXPECT_TEXT(out.data, text_temp("[...], not `%.40s...`", x));
 }
 
-/* As a file is checked: the size of the ring is known only after it was read. */
+/* Checks the statement after parsing, as for a file, whose ring size is known only at the end. */
 static void check_size(const char *line, struct text *out) {
     const uint8_t nodes = consume_nodes(&line);
     struct reader in;
@@ -342,12 +342,13 @@ TEST(a_bare_subject_rejects_the_statements_of_other_subjects_with_a_hint) {
            "expect fenced => [...] can fence a node\n");
 }
 
-/* ---- who is meant ---- */
+/* ---- node selectors ---- */
 
 static struct elect_config ring = { .timers = { .vote_timeout_us = 3000 } };
 static struct selector_context context = { .elect = &ring };
 
-/* "ring ACB", "leader B" and "first B" (who led at the first use) describe the ring. */
+/* The lines "ring ACB", "leader B" and "first B" (the leader at the first use) set up the
+ * context. */
 static void resolve(const char *line, struct text *out) {
     if (consume(&line, "ring")) {
         for (ring.nodes = 0; line[ring.nodes] != '\0'; ring.nodes++) {
@@ -571,7 +572,7 @@ static void condition_after(const char *word, const char *text, const char *end,
     }
 }
 
-/* A breakpoint, `wait` and `expect` must give the same answer. */
+/* A breakpoint, `wait` and `expect` must give the same result. */
 static void condition(const char *text, struct text *out) {
     struct text waited = text_local(400), expected = text_local(400);
     condition_after("", text, "", out);
@@ -645,7 +646,7 @@ static void add_errors(int count, struct text *out) {
                   errors[i].message);
 }
 
-/* The file printed again, or its errors. */
+/* Returns the file as printed after parsing, or its errors. */
 static const char *reprinted(const char *bytes, size_t length, const char *name) {
     static char printed[SCENARIO_LINES_MAX * 16];
     struct text out = text_init(printed, sizeof printed);
@@ -828,8 +829,8 @@ TEST(a_name_taken_from_a_file_names_no_folder_and_is_cut_between_characters) {
 
 /* ---- settings on the command line ---- */
 
-/* "nodes=3 break=higher-term" overrides the header of the last file; the output is what is given
- * then. */
+/* Overrides the header of the last file with settings such as "nodes=3 break=higher-term", and
+ * prints the resulting settings. */
 static void override(const char *line, struct text *out) {
     struct settings options;
     struct statement_error error;

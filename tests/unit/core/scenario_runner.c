@@ -1,8 +1,9 @@
-/* The player runs each line at its time and judges it at the right instant; with a reader it shows
- * pages and waits for keys.
+/* Tests that the scenario runner executes each line at its time and checks expectations at the
+ * right instant.  In a lesson, it shows pages and waits for keys.
  *
- * A step is a time and what happens then, and on the right all that the player does next.  There
- * are three nodes, with L = P = 100 ms, E = 50 ms and R = 10 ms. */
+ * A step is a time and an event, with the runner's following actions on the right.  There are three
+ * nodes, with L = P = 100 ms, E = 50 ms and R = 10 ms.
+ */
 #include "core/base/node.h"
 #include "core/base/reader.h"
 #include "core/base/text.h"
@@ -101,7 +102,7 @@ static void node_event(uint8_t node, const char *line) {
     }
 }
 
-/* "ack" is the event of the last command; "user COMMAND" is the reader's. */
+/* "ack" emits the event of the last command, and "user COMMAND" is a command from the user. */
 static void apply_event(const char *line, struct text *out) {
     const uint8_t node = consume_node(&line);
     if (node != NODE_NONE) {
@@ -240,7 +241,7 @@ TEST(several_links_are_cut_in_one_instant_and_done_together) {
                 "0 ack                 => note x\n");
 }
 
-/* ---- who is meant ---- */
+/* ---- node selectors ---- */
 
 static void query_state(const char *line, struct text *out) {
     pass_time(line, out);

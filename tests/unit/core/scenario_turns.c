@@ -1,4 +1,5 @@
-/* Schedules for programs: what may be drawn for which program, and how faults are dropped. */
+/* Tests fault schedules for programs: which faults may be generated for which program, and how
+ * faults are dropped. */
 #include "harness/random_faults/schedule.h"
 #include "harness/random_faults/schedule_generator.h"
 #include "core/base/text.h"
@@ -24,7 +25,7 @@ static struct schedule_generator generator_for(uint8_t nodes, unsigned survives,
     return schedule_generator_for_simulation(&header, &profile, messages);
 }
 
-/* ---- the menu ---- */
+/* ---- available faults ---- */
 
 static void assert_executable(const char *statements, uint8_t nodes) {
     const struct trace_header header = programs(nodes);
@@ -60,9 +61,9 @@ TEST(every_available_fault_can_be_injected_into_programs) {
     }
 }
 
-/* ---- drawing ---- */
+/* ---- generation ---- */
 
-/* What the schedules of many seeds have among them. */
+/* The features that occur in the schedules of many seeds. */
 struct drawn {
     unsigned needs; /* a bit for each enum survivable_fault */
     bool sends_messages, lasts, waits_for_steps;
@@ -117,7 +118,8 @@ TEST(an_optional_fault_is_generated_only_if_the_program_declares_it) {
         assert_int_equal(draw_many(generator_for(3, survives, 0)).needs, survives);
 }
 
-/* Does any seed give a program that waives these faults a statement with this word? */
+/* Returns true if any seed generates a statement with `word` for a program that waives these
+ * faults. */
 static bool draws(unsigned waived, const char *word) {
     const struct trace_header header = programs(5);
     const struct program_profile profile = { US_PER_S, .uses_storage = true,
@@ -172,7 +174,7 @@ TEST(a_fault_is_permanent_only_on_request) {
 
 /* ---- dropping ---- */
 
-/* A turn of three faults that waits for a vote, and one that waits for an election. */
+/* Returns two turns: three faults that wait for a vote, and a turn that waits for an election. */
 static struct schedule two_turns_without(uint64_t dropped) {
     struct schedule schedule = { 4,
                                  { fault_at(TRIGGER_VOTE, "pause", TARGET_ACTOR),

@@ -1,7 +1,6 @@
-/* What whole elections promise, on many rings in virtual time: how long they take, how many
- * messages they cost, and what they would lose by a small change of a rule that random faults
- * hardly ever show.  tests/data/scenarios has the cases that can be written as a scenario.
- */
+/* Tests whole elections on many rings in virtual time: their duration, their message count, and
+ * subtle rules that random faults rarely exercise.  Cases that can be written as a scenario are in
+ * tests/data/scenarios. */
 #include "core/base/node.h"
 #include "core/base/rng.h"
 #include "core/base/text.h"
@@ -29,7 +28,7 @@
 static struct rng chance;
 static const struct timers *const timers = &sim.network.config.timers;
 
-/* With its nodes in random order. */
+/* Creates a ring with the nodes in random order. */
 static void random_ring(uint8_t nodes, enum quorum_policy policy, uint64_t seed) {
     struct elect_config config = config_of(nodes, policy, (struct timers){ 0 });
     uint8_t order[NODES_MAX] = { 0 };
@@ -75,8 +74,9 @@ TEST(a_common_start_costs_one_pre_vote_round_the_ring) {
     assert_int_equal(candidacies(10, QUORUM_MAJORITY, 1, false), 10);
 }
 
-/* Chang and Roberts, CACM 22(5), 1979: at worst n(n+1)/2 and at best 2n-1, by the order of the ids.
- * Hops are so slow that all nodes campaign before they hear of each other. */
+/* Chang and Roberts, CACM 22(5), 1979: n(n+1)/2 messages at worst and 2n-1 at best, depending on
+ * the order of the ids.  Hops are so slow that all nodes campaign before they receive any
+ * message. */
 TEST(the_textbook_ring_sends_the_textbook_number_of_messages) {
     for (uint8_t n = NODES_MIN; n <= NODES_MAX; n++) {
         assert_int_equal(candidacies(n, QUORUM_NONE, 20, false), n * (n + 1) / 2);
@@ -103,7 +103,8 @@ TEST(slow_links_do_not_multiply_messages) {
     }
 }
 
-/* Loses the message if it is on its way, unless this is its last hop: no node comes after that. */
+/* Drops the message if it is in flight, unless it is on its last hop, where no node can be skipped
+ * to. */
 static bool lose(uint64_t id) {
     for (int i = 0; i < seen.in_flight_count; i++) {
         const struct state_message *flight = &seen.in_flight[i];
@@ -114,7 +115,8 @@ static bool lose(uint64_t id) {
     return false;
 }
 
-/* All campaign at once, so that messages of several nodes wait for the same neighbour. */
+/* All nodes campaign concurrently, so that messages of several nodes wait for the same
+ * neighbour. */
 TEST(a_lost_message_costs_one_timeout) {
     for (uint8_t nodes = 3; nodes <= NODES_MAX; nodes++) {
         int lost = 0;
@@ -140,12 +142,13 @@ static void check_one_lease(const struct event *event) {
     }
 }
 
-/* Ends at any moment between two heartbeats. */
+/* Stops at a random time between two heartbeats. */
 static void run_at_least(int ms) {
     run_for(MS(ms) + rng_below(&chance, (uint32_t)timers->heartbeat_us));
 }
 
-/* The leader resigns; all must follow another within three rounds of hops.  Returns that one. */
+/* Makes the leader resign.  All nodes must follow a new leader within three rounds.  Returns the
+ * new leader. */
 static uint8_t hand_over(void) {
     const int64_t due_us = sim.network.now_us + 3 * sim.network.config.nodes * timers->hop_us;
     const uint8_t old = agreed();
@@ -154,7 +157,7 @@ static uint8_t hand_over(void) {
     assert_int_equal(agreed(), NODE_NONE);
     while (agreed() == NODE_NONE) {
         assert_true(sim_step(&sim, due_us, &sink));
-        /* The events show of each follower when it will campaign. */
+        /* The events must show when each follower will campaign. */
         for (uint8_t i = 0; i < sim.network.config.nodes; i++) {
             const struct network_node *node = &sim.network.node[i];
             if (!node->alive || node->elect.role != ROLE_FOLLOWER)
@@ -193,7 +196,7 @@ TEST(the_next_best_node_takes_over_within_three_rounds_even_with_a_down_node_in_
 
 /* ---- half-connected rings ---- */
 
-/* One-way cuts that leave a connected quorum, wherever it is. */
+/* Makes random one-way cuts that leave some quorum connected. */
 static void cut_links(void) {
     const uint8_t nodes = sim.network.config.nodes;
     const struct node_set all = set_all(nodes);
@@ -208,7 +211,7 @@ static void cut_links(void) {
     }
 }
 
-/* Does one node lead from the bound of L1 on, for twice as long again? */
+/* Returns true if one node leads from the recovery bound on, for twice the length of that bound. */
 static bool finds_a_steady_leader(void) {
     run_for(timers_recovery_us(timers));
     const int64_t end_us = sim.network.now_us + 2 * timers_recovery_us(timers);
@@ -226,7 +229,8 @@ static void cut_random_rings(enum quorum_policy policy, bool slow_before) {
         const int64_t scale_us =
             rng_below(&chance, 2) == 0 ? timers->ring_us : 3 * timers->lease_us;
         run_for(scale_us * rng_below(&chance, 1000) / 1000);
-        if (slow_before) { /* Nodes back off.  What is still on its way afterwards is lost. */
+        /* Nodes back off.  Messages that are still in flight afterwards are lost. */
+        if (slow_before) {
             command(text_temp("delay %s", short_duration(timers->heartbeat_us).data));
             run_for(rng_below(&chance, 20) * timers->lease_us / 4);
             command("delay 0");
@@ -249,7 +253,7 @@ TEST(a_connected_quorum_has_a_steady_leader_after_a_period_of_slow_links) {
     cut_random_rings(QUORUM_MAJORITY, true);
 }
 
-/* It acknowledges every message, and can pass one on only to the node before it. */
+/* The node acknowledges every message, but can forward only to its predecessor. */
 static bool survives_a_node_that_cannot_send(enum quorum_policy policy, uint8_t receive_only,
                                              struct rule_set broken) {
     ring_of(4, policy);
@@ -287,9 +291,9 @@ static void set_node(uint8_t node, enum role role, struct hard_state hard_state,
     sim_schedule(&sim, node);
 }
 
-/* A and B are elected and get two votes of four each, C's and D's.  D votes only after both have
- * raised their terms for it, late in L.  If they then waited for another L, the ring would be
- * without a leader for longer than L1 allows. */
+/* A and B are both elected, and each gets two of four votes, with C's and D's.  D votes late in L,
+ * after both have raised their terms for it.  If they then waited for another L, the ring would
+ * exceed the recovery bound. */
 TEST(an_elected_node_gives_up_in_time_although_its_term_rises) {
     prepare(config_of(4, QUORUM_MAJORITY, (struct timers){ .lease_us = MS(2000) }), 42);
     sim_start(&sim, &sink);
@@ -310,8 +314,9 @@ static void check_safety(const struct event *event) {
         fail_msg("%s", found.items[0].detail);
 }
 
-/* Its leader may lead again; for the others no term is left.  The list of `active` knows that the
- * term was granted, but not to whom, so there the old leader cannot return either. */
+/* The leader of the greatest term may lead again, but no term is left for the other nodes.  With
+ * `active`, the list records that the term was granted but not to whom, so the old leader cannot
+ * return either. */
 TEST(in_the_greatest_term_no_node_votes_for_a_second_leader) {
     for (enum quorum_policy policy = QUORUM_ACTIVE; policy <= QUORUM_MAJORITY; policy++) {
         prepare(config_of(3, policy, (struct timers){ 0 }), 42);

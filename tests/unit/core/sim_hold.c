@@ -1,4 +1,4 @@
-/* What the simulator does with the messages of a link that is held.  A hop takes 1. */
+/* Tests how the simulator handles messages on a held link.  A hop takes 1. */
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/election/config.h"
@@ -54,7 +54,8 @@ static void silent_nodes(void) {
     sim_start(&sim, &sink);
 }
 
-/* A command, `send X Y`, or `until T`, which tells what arrives.  Messages are numbered from 1. */
+/* Takes a command, `send X Y`, or `until T`, which prints the arrivals.  Messages are numbered from
+ * 1. */
 static void step(const char *line, struct text *out) {
     struct command command;
     output = out;

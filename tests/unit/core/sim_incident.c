@@ -1,4 +1,5 @@
-/* The story of an incident has five to ten steps in their order, and says how it ended. */
+/* Tests incident summaries of simulated runs: they have five to ten steps in time order, and report
+ * the outcome. */
 #include "harness/random_faults/fault_plan.h"
 #include "harness/test_suite/trial.h"
 #include "core/base/node.h"
@@ -23,7 +24,8 @@ static void update_incident(const struct event *event) {
     incident_on_event(&incident, &seen, event);
 }
 
-/* `MS COMMAND` gives the command and runs for so long.  A story that is not over ends in `...`. */
+/* `MS COMMAND` submits the command and runs for MS milliseconds.  An unfinished incident ends in
+ * `...`. */
 static void then(const char *text, struct text *out) {
     char *line = text_temp("%s", text);
     const int64_t for_us = next_time(&line);
@@ -180,7 +182,7 @@ static void check_each_incident(const struct event *event) {
         check_incident(&before);
 }
 
-/* Random faults follow each other too closely for an incident that has no recent cause. */
+/* Adds an incident without a recent cause, for which random faults are too frequent. */
 static void lose_messages_for_long(struct fault_plan *plan) {
     assert_true(command_parse("loss 30", plan->config.nodes, &plan->fault[plan->count++].command));
     plan->is_recorded = true;
@@ -210,7 +212,7 @@ TEST(random_incidents_are_short_and_in_order_and_end_with_the_leader) {
         incident_on_time(&incident, &seen, result.end_us);
         check_incident(&incident);
         if (state_leader(&seen, result.end_us) == NODE_NONE)
-            continue; /* all are dead */
+            continue; /* all nodes are down */
         if (!incident.is_over)
             fail_msg("seed %d: the incident is not over", (int)seed);
         int last = incident.count - 1;

@@ -1,5 +1,5 @@
-/* The simulator and the ring in it do each thing at its instant, and in the order that a trace
- * promises.  sim_rig.h explains the notation. */
+/* Tests that the simulator and its network produce each event at the right time, in the order that
+ * the trace format guarantees.  See sim_fixture.h for the notation. */
 #include "core/base/macros.h"
 #include "core/base/node.h"
 #include "core/base/text.h"
@@ -64,7 +64,7 @@ TEST(a_message_takes_a_hop_and_arrives_before_all_that_it_causes) {
 }
 
 TEST(at_one_instant_messages_come_before_timers) {
-    ring_of(3, QUORUM_NONE); /* where B does not give way */
+    ring_of(3, QUORUM_NONE); /* B does not yield with this policy */
     run_until(MS(1));
     show("deliver pre_vote");
     EXPECT_TRACE("2 A gets A's acknowledgement #2 from B\n"
@@ -234,7 +234,7 @@ TEST(a_lost_message_is_sent_and_dropped_and_a_copy_has_its_own_id) {
 }
 
 TEST(a_slower_clock_restates_vote_and_lease) {
-    led_by_a(QUORUM_ACTIVE, ""); /* 208 are left of the lease: they now take 1/0.99 as long */
+    led_by_a(QUORUM_ACTIVE, ""); /* the remaining 208 of the lease now take 1/0.99 as long */
     EXPECT_TRACE("60 drift A -1%\n"
                  "60 A votes for A in term 1 until 275.51\n"
                  "60 A leases term 1 by ABC until 270.102, list 1\n");
@@ -250,7 +250,7 @@ TEST(without_an_active_list_a_down_node_is_found_by_its_timeout) {
                  "200\n");
 }
 
-/* A thread may look late; the events must still show when it was. */
+/* A thread may poll late, but the events must still carry the time at which the change was due. */
 TEST(a_list_without_events_changes_at_the_time_when_that_was_due) {
     ring_of(5, QUORUM_MAJORITY);
     run_until(MS(60));
@@ -264,7 +264,7 @@ TEST(a_list_without_events_changes_at_the_time_when_that_was_due) {
     assert_int_equal(sim.network.membership.changed_us, due_us);
 }
 
-/* ---- what holds for all messages ---- */
+/* ---- invariants of all messages ---- */
 
 static int drops[DROP_COUNT];
 
@@ -282,7 +282,7 @@ static void match_drop(const struct event *event) {
     drops[event->drop_reason]++;
 }
 
-/* Also by a node that is alone on its ring and sends nothing. */
+/* This includes a node that is alone on its ring and sends nothing. */
 TEST(every_dropped_message_was_sent) {
     ring_of(3, QUORUM_ACTIVE);
     on_event = match_drop;
@@ -330,7 +330,7 @@ TEST(a_link_keeps_its_order_also_to_a_node_that_was_paused) {
     assert_int_not_equal(agreed(), NODE_NONE);
 }
 
-/* The judges know the ring only by its events. */
+/* The checkers see only the events. */
 TEST(the_events_show_who_leads_and_who_agrees) {
     int with_leader = 0, without = 0;
     ring_of(5, QUORUM_ACTIVE);
@@ -353,7 +353,7 @@ TEST(the_events_show_who_leads_and_who_agrees) {
     assert_true(with_leader > 1000 && without > 100);
 }
 
-/* ---- a seed gives the same bytes with every compiler and at every level of optimisation ---- */
+/* ---- a seed gives the same bytes with every compiler and optimization level ---- */
 
 static struct trace_header header = { .subject = &subject_builtin,
                                       .program = "ringleader",

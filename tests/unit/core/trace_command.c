@@ -1,4 +1,5 @@
-/* A command is read as it is printed, and cuts the links that it names. */
+/* Tests that commands survive a print-and-parse round trip, and that they cut the links that they
+ * name. */
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/trace/command.h"
@@ -85,7 +86,7 @@ TEST(equal_commands_are_equal_bytes) {
 
 static struct cuts cuts;
 
-/* Shows whom each node reaches, and the generations of the link between A and B. */
+/* Prints the nodes that each node reaches, and the generations of the link between A and B. */
 static void cut(const char *line, struct text *out) {
     struct command command;
     assert_true(command_parse(line, 3, &command) && cuts_apply(&cuts, &command));

@@ -1,4 +1,4 @@
-/* Links that are held, beside those that are cut. */
+/* Tests held links and their interaction with cut links. */
 #include "core/base/text.h"
 #include "core/trace/command.h"
 #include "core/trace/cuts.h"
@@ -7,8 +7,8 @@
 
 static struct cuts cuts;
 
-/* Carries out a command.  Tells what the link from A to B is then, and whether the command has lost
- * the messages on it. */
+/* Executes a command.  Prints the state of the link from A to B, and whether its messages were
+ * lost. */
 static void a_to_b(const char *line, struct text *out) {
     const uint32_t generation = cuts.generation[A][B];
     struct command command;

@@ -1,5 +1,6 @@
-/* The lines of a trace: each is written as it was read, and can be said in words.  A bad one is
- * refused with the field, what it holds and what was expected.  Lines here use ' for ". */
+/* Tests that trace lines survive a read-write round trip and can be described in text.  An invalid
+ * line is rejected with the field, its value and the expected value.  In this file, ' stands for
+ * ". */
 #include "core/base/error.h"
 #include "core/base/macros.h"
 #include "core/base/text.h"
@@ -233,7 +234,7 @@ TEST(the_longest_lines_can_be_read_back) {
 
 /* ---- bad lines ---- */
 
-/* Shows the error, if there is one. */
+/* Prints the error, if any. */
 static void parse(const char *quoted, struct text *out) {
     const char *line = json(quoted);
     header.subject = &subject_builtin;
@@ -242,7 +243,8 @@ static void parse(const char *quoted, struct text *out) {
         text_add(out, info.text);
 }
 
-/* The same for an event, from the value of `event` on.  The error must begin with that. */
+/* Like parse(), for an event from the value of `event` on.  The error must begin with that
+ * value. */
 static void parse_event(const char *fields, struct text *out) {
     struct text error = text_local(400);
     parse(text_temp("{'type':'event','t_us':5,'seq':1,'event':%s}", fields), &error);
@@ -368,7 +370,8 @@ TEST(unknown_fields_are_ignored_and_those_that_are_optional_may_be_missing) {
     assert_true(record.event.kind == EVENT_STOP && record.event.node == B);
 }
 
-/* A header in which the given fields replace good ones.  They come first, for order is free. */
+/* Parses a header in which `fields` replace valid fields.  They come first, since order does not
+ * matter. */
 static void parse_header(const char *fields, struct text *out) {
     struct text line = text_local(1000);
     text_addf(&line, "{%s", fields);

@@ -1,9 +1,9 @@
-/* The forms of --names. */
+/* Tests the forms of --names. */
 #include "core/trace/node_names.h"
 
 #include "unit/notation.h"
 
-/* Gives the names of A, B and J, or the first words of the refusal. */
+/* Prints the names of A, B and J, or the beginning of the error. */
 static void named(const char *names, struct text *out) {
     if (node_names_validate(names) != NULL)
         text_addf(out, "%.17s", node_names_validate(names));

@@ -1,5 +1,5 @@
-/* The state that events add up to, and what it answers, right to the microsecond.  trace_rig.h
- * explains the notation.  A pre-vote lasts 110, a lease 275 and a vote 280.556. */
+/* Tests the state that is folded from events, and its queries, to the microsecond.  See
+ * trace_fixture.h for the notation.  A pre-vote lasts 110, a lease 275 and a vote 280.556. */
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
@@ -21,7 +21,7 @@ static void fold(const struct event *event) {
     state_apply_event(&cluster_state, event);
 }
 
-/* A line of a trace, or a time and a question. */
+/* Takes a trace line, or a time and a query. */
 static void step(const char *line, struct text *out) {
     static const char *const statuses[STATUS_COUNT] = { "down",    "paused",    "leader",  "lapsed",
                                                         "elected", "candidate", "follower" };
@@ -144,7 +144,8 @@ TEST(only_nodes_that_are_awake_are_asked_whom_they_follow) {
                  "20 agreed by ABCDE => A\n"
                  "20 agreed by BC => nobody\n"
                  "20 agreed by D => A\n"
-                 /* A vote for another ends it, even before the node follows that one. */
+                 /* A vote for another node ends the following, even before the node follows the new
+                  * leader. */
                  "30 E votes for B in term 2\n"
                  "30 leader of E => nobody\n"
                  "100 agreed by D => nobody\n");

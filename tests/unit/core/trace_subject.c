@@ -1,4 +1,4 @@
-/* The table of subjects: each has a row, its traits fit together, and it has properties. */
+/* Tests the table of subjects: each subject has a unique name, consistent traits and properties. */
 #include "core/base/text.h"
 #include "core/election/quorum.h"
 #include "core/trace/property.h"
@@ -20,7 +20,7 @@ TEST(every_subject_has_a_name_of_its_own) {
     }
 }
 
-/* Code that has asked for one of these traits relies on the other. */
+/* Code that tests one of these traits relies on the other. */
 TEST(the_traits_of_a_subject_fit_together) {
     for (const struct subject *const *each = subjects_all(); *each != NULL; each++) {
         const struct subject *it = *each;

@@ -1,4 +1,5 @@
-/* The four numbers of traces that are written by hand, and the intervals behind them. */
+/* Tests the summary metrics of hand-written traces, and the intervals that they are computed
+ * from. */
 #include "core/trace/state_fold.h"
 #include "core/trace/summary.h"
 #include "runtime/session/subject_program.h"
@@ -26,7 +27,7 @@ static void on_interval(struct summary_intervals *self, const struct summary_int
               (int)(interval->until_us / US_PER_MS));
 }
 
-/* Tells a failover that has ended among the intervals. */
+/* Prints a completed failover along with the intervals. */
 static void print_failover(int64_t t_us) {
     const struct availability now = state_availability(&cluster, t_us);
     const struct failover *last = &now.failovers.last;
@@ -44,7 +45,7 @@ static void fold(const struct event *event) {
     state_apply_event(&cluster, event);
 }
 
-/* Three nodes of this kind, of which none runs yet. */
+/* Creates three nodes of this subject, none of which is running yet. */
 static void begin(const struct subject *subject, bool has_clients) {
     trace_begin_programs(fold);
     trace.header.subject = subject;
@@ -58,7 +59,7 @@ static void begin(const struct subject *subject, bool has_clients) {
     memset(sum_us, 0, sizeof sum_us);
 }
 
-/* Writes from one millisecond to another, which `node` has acknowledged or lost. */
+/* Reports the writes that `node` acknowledged or lost in a range of milliseconds. */
 static void put_writes(enum system_event_kind kind, uint8_t node, bool by_leader, int from_ms,
                        int until_ms) {
     struct event event = blank_system_event(kind, node);
@@ -69,9 +70,8 @@ static void put_writes(enum system_event_kind kind, uint8_t node, bool by_leader
     fold(&event);
 }
 
-/* Beside the lines of the rig: `numbers`, `store`, `claims`, `intervals` (which ends the run),
- * `ready` and `checked`.
- */
+/* Accepts the lines of trace_fixture.h, and also `numbers`, `store`, `claims`, `intervals` (which
+ * ends the run), `ready` and `checked`. */
 static void step(const char *line, struct text *out) {
     line = consume_time(line);
     if (text_equal(line, "numbers")) {

@@ -1,13 +1,15 @@
-/* Who votes, by the setting, the nodes' lists and their roles.  Sets of nodes are written "ABC".
+/* Tests how the voters are derived from the setting, the nodes' voter lists and their roles.  Sets
+ * of nodes are written "ABC".
  *
- *     begin 5 ABC         five nodes, and the setting; without it there is none
+ *     begin 5 ABC         five nodes, and the optional setting
  *     DE are learner      these nodes report this role
  *     AB count ABC        these nodes report this list; "ABC+CDE" is a joint consensus
  *     elected             the cluster has had a leader
  *     A is backed by AB   A leads, and reaches these nodes
- *     owed by CDE         must these nodes, which all reach each other, elect a leader?
+ *     owed by CDE         prints whether these fully connected nodes must elect a leader
  *
- * All but the last answer with the voters and, if they differ, who can lead. */
+ * All lines except the last print the voters and, if different, the nodes that can lead.
+ */
 #include "core/trace/voters.h"
 
 #include "core/base/node.h"

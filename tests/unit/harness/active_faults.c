@@ -1,4 +1,4 @@
-/* A fault is repaired only as far as no other fault needs it. */
+/* Tests overlapping faults: a repair must not undo what another active fault still needs. */
 #include "harness/random_faults/active_faults.h"
 #include "harness/random_faults/schedule.h"
 #include "core/base/text.h"
@@ -19,8 +19,8 @@ static void no_faults(void) {
     cuts_init(&active_faults.cuts, config.nodes);
 }
 
-/* `until T STATEMENT by REPAIR` begins a fault.  `at T` tells the commands that repair those whose
- * end has come. */
+/* `until T STATEMENT by REPAIR` starts a fault.  `at T` prints the repair commands of the faults
+ * that have ended. */
 static void step(const char *line, struct text *out) {
     static struct command_batch batch;
     static struct fault_template forms[SCHEDULE_CAPACITY];

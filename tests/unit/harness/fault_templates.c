@@ -1,4 +1,4 @@
-/* One row of the table of faults reaches the survey, the random search and the dashboard. */
+/* Tests that one row of the fault table reaches the survey, the random search and the dashboard. */
 #include "harness/random_faults/schedule_generator.h"
 #include "harness/survey/survey_faults.h"
 #include "core/scenario/faults.h"

@@ -1,4 +1,4 @@
-/* How many clusters fit on a machine. */
+/* Tests the estimate of how many clusters fit on a machine. */
 #include "harness/worker_pool/machine.h"
 
 #include "systems/subject/subjects.h"

@@ -1,4 +1,4 @@
-/* L1 on graphs that are made up: what the depth-first search finds is held against the plain
+/* Tests the recovery check on synthetic graphs.  The depth-first search is compared with the
  * definitions, computed from the longest paths between all pairs of states. */
 #include "harness/model_checker/search.h"
 #include "harness/model_checker/search_election.h"
@@ -11,7 +11,7 @@
 enum { STATES = 9, NO_PATH = -100000, CHAIN = 2 * POLL_STEPS };
 
 static struct graph {
-    int ticks[STATES][STATES]; /* of the move, or NO_PATH */
+    int ticks[STATES][STATES]; /* duration of the move, or NO_PATH */
     bool leaderless[STATES], leaves[STATES];
     uint8_t bound_ticks;
 } graph;
@@ -29,7 +29,7 @@ static void start(void *context, uint32_t index, struct successors *out) {
     add(out, context != NULL ? STATES : index, 0);
 }
 
-/* Beyond the graph's states there is one long cycle. */
+/* The states beyond the graph form one long cycle. */
 static enum expansion expand(void *context, const uint8_t *state, size_t bytes, bool alone,
                              struct successors *out) {
     uint32_t from;
@@ -73,10 +73,10 @@ static void generate_graph(struct rng *chance) {
     }
 }
 
-/* Sets the kind of livelock, and what the statistics say without a cycle. */
+/* Computes the kind of livelock, and the expected statistics if there is no cycle. */
 static struct explore_liveness by_definition(struct livelock *out) {
     struct explore_liveness stats = { 0 };
-    int longest[STATES][STATES]; /* Floyd and Warshall */
+    int longest[STATES][STATES]; /* Floyd-Warshall */
     bool unstable[STATES];
     memcpy(longest, graph.ticks, sizeof longest);
     for (int i = 0; i < STATES * STATES * STATES; i++) {
@@ -156,7 +156,7 @@ static bool once_checking_starts(void) {
     return checked > 0;
 }
 
-/* Returns the limit that it met. */
+/* Returns the limit that was reached. */
 static enum search_limit check_the_long_cycle(const struct search_limits *limits) {
     struct model cycle = model;
     struct search_stats stats;
@@ -178,7 +178,7 @@ static enum search_limit check_the_long_cycle(const struct search_limits *limits
 TEST(limits_hold_while_liveness_is_checked) {
     struct search_limits limits = ample;
     assert_int_equal(check_the_long_cycle(&limits), LIMIT_NONE);
-    limits.memory_max_bytes = 18 << 20; /* for the states, but not for the stack */
+    limits.memory_max_bytes = 18 << 20; /* enough for the states, but not for the stack */
     assert_int_equal(check_the_long_cycle(&limits), LIMIT_MEMORY);
     limits = ample;
     limits.progress = note_progress;

@@ -1,5 +1,5 @@
-/* The model of the built-in election is the election itself, whether its states are packed or not.
- */
+/* Tests that the model of the built-in election behaves like the election itself, with packed and
+ * unpacked states. */
 #include "harness/model_checker/config.h"
 #include "harness/model_checker/explore_state.h"
 #include "harness/model_checker/moves.h"
@@ -27,8 +27,8 @@
 
 #include "unit/model_checker_fixture.h"
 
-/* What the model checker explores is what the simulator and the threads run.  A random walk is made
- * on a state without reductions, and a ring does the same, message by message.  All nodes must stay
+/* The model checker must explore the same code that the simulator and the threads run.  A random
+ * walk on an unreduced state is mirrored on a network, message by message, and all nodes must stay
  * equal. */
 enum { WALKS = 40, STEPS = 300, MESSAGES_MAX = 10000 };
 
@@ -98,7 +98,7 @@ static void duplicate(uint64_t id) {
     (void)transmit(&network, &copy);
 }
 
-/* Before the state makes the move: then its message ids are still to be had. */
+/* Call this before the state makes the move, while its message ids are still valid. */
 static void mirror(struct move move, uint8_t nodes, int64_t tick_us) {
     switch (move.kind) {
     case MOVE_DELIVER:
@@ -177,13 +177,13 @@ static void walk_both(struct setup setup, uint64_t seed) {
     struct explore_config config = config_for(setup);
     struct rng rng;
     struct move moves[MOVES_MAX];
-    config.channel = CHANNEL_MAX; /* the ring itself has no bound */
+    config.channel = CHANNEL_MAX; /* the network has no bound */
     rng_init(&rng, seed);
     explore_initial_state(&explored, &config, 0, &move_log);
     reduce_normalize(&explored);
     network_init(&network, &config.elect);
     network.transport = transmit;
-    /* the clocks of a ring differ on purpose; a state's start together */
+    /* The clocks of a network differ on purpose, but those of a model state start together. */
     for (uint8_t i = 0; i < setup.nodes; i++)
         network.node[i].clock = (struct node_clock){ .local_us = 0 };
     for (uint8_t i = 0; i < setup.nodes; i++)
@@ -191,7 +191,7 @@ static void walk_both(struct setup setup, uint64_t seed) {
     assert_same_ring(&config);
     for (int i = 0; i < STEPS && !explored.overflow; i++) {
         const struct move move = pick_move(&rng, moves, explore_enabled_moves(&explored, moves));
-        /* a state keeps the list only where it counts */
+        /* A model state keeps the active list only if the policy uses it. */
         if (setup.policy != QUORUM_ACTIVE) {
             membership_init(&network.membership, setup.nodes, &config.elect.timers,
                             config.elect.broken);
@@ -199,7 +199,7 @@ static void walk_both(struct setup setup, uint64_t seed) {
         mirror(move, setup.nodes, config.tick_us);
         explore_apply(&explored, move, &move_log);
         reduce_normalize(&explored);
-        /* the state forgets votes of the dead that are outlasted; the ring does not */
+        /* The model drops obsolete votes of nodes that are down; the network does not. */
         assert_same_ring(&config);
     }
 }
@@ -225,7 +225,7 @@ TEST(the_model_and_the_network_stay_equal) {
     }
 }
 
-/* S6 is judged from the tokens that exist; so none may come from nowhere. */
+/* The known-leader property is checked from the existing tokens, so no token may be forged. */
 TEST(a_token_that_was_never_received_is_forged) {
     const struct message token = {
         .kind = MESSAGE_HEARTBEAT, .from = 0, .origin = 0, .term = 3, .sent_us = 24
@@ -238,7 +238,7 @@ TEST(a_token_that_was_never_received_is_forged) {
     sent->votes = set_of(1);
     assert_false(explore_forges_heartbeat(&effects, 1, &token, NULL, 0));
     assert_false(explore_forges_heartbeat(&effects, 1, NULL, &waited, 1));
-    assert_false(explore_forges_heartbeat(&effects, 0, NULL, NULL, 0)); /* its own */
+    assert_false(explore_forges_heartbeat(&effects, 0, NULL, NULL, 0)); /* its own token */
     assert_true(explore_forges_heartbeat(&effects, 1, NULL, NULL, 0));
     sent->term = 4;
     assert_true(explore_forges_heartbeat(&effects, 1, &token, &waited, 1));
@@ -249,14 +249,14 @@ TEST(a_token_that_was_never_received_is_forged) {
     assert_false(explore_forges_heartbeat(&effects, 1, NULL, NULL, 0));
 }
 
-/* A packed state means the same as the state it came from.  Random walks are made on one state that
- * lives on, with absolute times, terms and hop numbers, and on its copy that is packed and unpacked
- * at every step.  Both must offer the same moves, pack to the same bytes and be judged alike. */
+/* Packing must not change the meaning of a state.  Each random walk runs on an original state, with
+ * absolute times, terms and hop numbers, and on a copy that is packed and unpacked at every step.
+ * Both must offer the same moves, pack to the same bytes and get the same verdict. */
 enum { PACKED_WALKS = 60, PACKED_STEPS = 250 };
 
 static struct explore_state original, copy;
 static struct move_log original_log = { .logs_all = true }, copy_log;
-static struct safety_checker full_checker; /* has seen the whole walk */
+static struct safety_checker full_checker; /* sees the whole walk */
 
 static bool full_checker_finds_violation(void) {
     struct violations found = { 0 };
@@ -271,7 +271,7 @@ static bool full_checker_finds_violation(void) {
     return false;
 }
 
-/* True: the move violates something. */
+/* Returns true if the move violates a property. */
 static bool make_move(struct explore_state *self, struct move move, struct move_log *log) {
     struct safety_checker checker;
     struct violation violation;
@@ -290,7 +290,7 @@ static size_t assert_same_bytes(void) {
     return bytes;
 }
 
-/* False: it has ended with a violation, or beyond the bounds. */
+/* Returns false if the walk ended with a violation or exceeded the bounds. */
 static bool walk(struct setup setup, uint64_t seed) {
     const struct explore_config config = config_for(setup);
     struct safety_checker checker;
@@ -361,7 +361,7 @@ TEST(a_packed_state_behaves_like_the_original) {
     }
 }
 
-/* Without violations this would prove nothing, so there must be some. */
+/* The test requires some violations, since it would prove nothing without them. */
 TEST(broken_rules_get_the_same_verdict_packed_or_not) {
     static const char *const rules[] = {
         "vote-once",  "vote-timeout", "wait-after-revive", "lease-within-votes", "reply-quorum",

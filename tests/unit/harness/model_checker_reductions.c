@@ -1,10 +1,10 @@
 /* no sanitizer: millions of states. */
-/* A reduction leaves out no behaviour.  Small rings are explored with and without it.  Every state
- * that is reached without it must also be reached with it, with no fewer faults left.  For `acks`
- * and `unused acks`, states with an acknowledgement in flight are skipped; for `order of steps`,
- * `unused messages` and `idle cuts`, only states in which time may pass are compared.
- * tests/oracles/prove/agree.c compares whole searches, and the orders of single ticks on larger
- * rings. */
+/* Tests that no reduction omits a behaviour.  Small rings are explored with and without each
+ * reduction.  Every state reached without it must also be reached with it, with at least as many
+ * faults left.  For `acks` and `unused acks`, states with an acknowledgement in flight are skipped.
+ * For `order of steps`, `unused messages` and `idle cuts`, only states in which time may advance
+ * are compared.  tests/oracles/prove/agree.c compares whole searches, and the orders within single
+ * ticks on larger rings. */
 #include "harness/model_checker/config.h"
 #include "harness/model_checker/explore_state.h"
 #include "harness/model_checker/moves.h"
@@ -21,7 +21,7 @@
 
 enum { BUCKETS = 1 << 18 };
 
-/* Packed states; `next` of the bucket, `later` in the order of finding. */
+/* A packed state.  `next` links the hash bucket, and `later` the order of discovery. */
 struct seen {
     struct seen *next, *later;
     enum { UNTRIED, IN_PROGRESS, ENDS } tick;
@@ -33,7 +33,7 @@ struct reached {
     struct seen *bucket[BUCKETS];
     struct seen *first, *last;
     size_t count;
-    uint16_t reductions; /* with which they were reached */
+    uint16_t reductions; /* the reductions that were enabled */
 };
 
 static struct reached without, with;
@@ -41,7 +41,7 @@ static struct explore_config config;
 static struct successor next[MOVES_MAX];
 static uint8_t next_states[MOVES_MAX * PACK_BYTES_MAX];
 
-/* The successors of a state under `config`; valid until the next call. */
+/* Returns the successors of a state under `config`, valid until the next call. */
 static struct successors expand(const uint8_t *at, size_t bytes) {
     struct successors out = { .next = next, .states = next_states };
     election_model(&config).expand(&config, at, bytes, true, &out);
@@ -108,9 +108,10 @@ static void explore(struct reached *self, const struct explore_config *requested
     }
 }
 
-/* ---- is it covered? --------------------------------------------------------------- */
+/* ---- coverage ---- */
 
-/* A packed state begins with the number of messages and what is left of each bound above 0. */
+/* A packed state begins with the number of messages and the remaining count of each nonzero
+ * bound. */
 static size_t head_bytes(void) {
     size_t bytes = 1;
     for (int i = 0; i < BOUND_COUNT; i++)
@@ -118,7 +119,8 @@ static size_t head_bytes(void) {
     return bytes;
 }
 
-/* Is the state in `with`, but for having more faults left?  Tries each count from byte i on. */
+/* Returns true if `with` contains the state, possibly with more faults left.  Tries all counts from
+ * byte i on. */
 static bool is_covered(uint8_t *at, size_t bytes, size_t i) {
     if (i == head_bytes())
         return find(&with, at, bytes) != NULL;
@@ -130,7 +132,7 @@ static bool is_covered(uint8_t *at, size_t bytes, size_t i) {
     return found;
 }
 
-/* Something of this tick has to happen first. */
+/* Returns true if some move must happen before time can advance. */
 static bool is_within_a_tick(const struct move *moves, int count) {
     for (int i = 0; i < count; i++) {
         if (moves[i].kind == MOVE_TICK || moves[i].kind == MOVE_TICK_LATE)
@@ -139,7 +141,7 @@ static bool is_within_a_tick(const struct move *moves, int count) {
     return true;
 }
 
-/* Take the acknowledgements that the reduced exploration has taken at once. */
+/* Delivers the acknowledgements that the reduced search delivers immediately. */
 static void deliver_acks(struct explore_state *explored) {
     uint8_t saved = 0;
     for (int i = 0; i < explored->flight_count; i++) {
@@ -170,8 +172,8 @@ static bool is_skipped(enum reduction off, const struct explore_state *explored)
     return false;
 }
 
-/* How many states are reached only with the reduction turned off.  Those in `without` are used
- * again if they fit: free them before another ring. */
+/* Returns the number of states that are reached only with the reduction off.  `without` is reused
+ * where possible, so free it before changing the ring. */
 static size_t missing(struct setup setup, enum reduction off) {
     static struct explore_state explored;
     struct explore_config full = config_for(setup), reduced;
@@ -179,7 +181,7 @@ static size_t missing(struct setup setup, enum reduction off) {
         1 << REDUCE_ACKS | 1 << REDUCE_UNUSED_ACKS | 1 << REDUCE_TERMS | 1 << REDUCE_HOPS;
     full.reductions &= (uint16_t) ~(1 << off);
     if (off == REDUCE_TERMS)
-        full.term_spread = 5; /* absolute terms rise without end */
+        full.term_spread = 5; /* absolute terms are unbounded */
     reduced = full;
     reduced.reductions |= (uint16_t)(1 << off);
     if (without.count == 0 || full.reductions != without.reductions)
@@ -202,7 +204,7 @@ static size_t missing(struct setup setup, enum reduction off) {
     return lost;
 }
 
-/* ---- each of them -------------------------------------------------------------------- */
+/* ---- each reduction ---- */
 
 static const struct setup rings[] = {
     RING(2, MAJORITY, "1 kill, 1 late"),
@@ -260,7 +262,7 @@ static void explore_every_order(struct setup setup) {
     explore(&without, &every);
 }
 
-/* False: moves that take no time lead from the state back to it. */
+/* Returns false if the state is on a cycle of moves that take no time. */
 static bool tick_ends(struct seen *self) {
     static struct explore_state explored;
     struct move moves[MOVES_MAX];
@@ -296,7 +298,7 @@ TEST(a_tick_has_no_cycle) {
     }
 }
 
-/* A violation within this tick, in the orders that are tried. */
+/* Returns true if one of the explored orders has a violation within this tick. */
 static bool finds_violation(const uint8_t *at, size_t bytes) {
     uint8_t states[4 * PACK_BYTES_MAX];
     struct successor after[4];
@@ -313,8 +315,8 @@ static bool finds_violation(const uint8_t *at, size_t bytes) {
     return false;
 }
 
-/* A leads, but its vote is over; it is about to sign C's token and B to be granted a lease. Only
- * if B comes first are there two leases. */
+/* A leads, but its vote has expired.  A is about to sign C's token, and B is about to be granted a
+ * lease.  There are two leases only if B moves first. */
 TEST(a_step_that_ends_a_lease_is_not_moved_before_anothers_grant) {
     static struct explore_state explored;
     static struct move_log log;

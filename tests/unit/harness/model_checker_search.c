@@ -1,6 +1,6 @@
 /* no sanitizer: millions of states. */
-/* The search of the built-in election: exact counts on tiny rings, the same verdicts without
- * reductions, and what L1 requires.  tests/oracles/prove checks larger rings and their
+/* Tests the search of the built-in election: exact state counts on tiny rings, equal verdicts
+ * without reductions, and the recovery property.  tests/oracles/prove checks larger rings and their
  * counterexamples. */
 #include "harness/model_checker/config.h"
 #include "harness/model_checker/explore_state.h"
@@ -36,8 +36,8 @@ static void run(struct setup setup, struct explore_result *out) {
     assert_true(explore_run(&config, &limits, out));
 }
 
-/* If one of these changes, the protocol, the model or a reduction has changed: know why before you
- * write down the new number. */
+/* A different count means that the protocol, the model or a reduction has changed.  Find the cause
+ * before updating the number. */
 TEST(tiny_rings_have_exactly_these_states) {
     default_limits();
     static const struct {
@@ -118,7 +118,7 @@ TEST(reductions_change_no_verdict) {
     }
 }
 
-/* Up to three faults and two broken rules; one property is judged. */
+/* Uses up to three faults and two broken rules, and checks one property. */
 TEST(reductions_change_no_verdict_on_random_rings) {
     default_limits();
     static const enum property checked[] = { PROPERTY_ELECTION_SAFETY,
@@ -138,7 +138,7 @@ TEST(reductions_change_no_verdict_on_random_rings) {
         setup.policy = (enum quorum_policy)rng_below(&chance, QUORUM_NONE + 1);
         setup.hop = rng_below(&chance, 4) == 0;
         setup.drift =
-            setup.hop == 0 && rng_below(&chance, 4) == 0; /* with both, times get too long */
+            setup.hop == 0 && rng_below(&chance, 4) == 0; /* with both, the timers get too long */
         for (uint32_t faults = 1 + rng_below(&chance, 3); faults > 0; faults--) {
             setup.bound[rng_below(&chance, BOUND_COUNT)]++;
         }
@@ -238,7 +238,7 @@ TEST(walks_find_deep_violations_with_any_number_of_threads) {
     assert_true(other.violated && other.path.is_from_walk);
 }
 
-/* Walks as beside a search of this many transitions. */
+/* Runs as many random walks as accompany a search with this number of transitions. */
 static bool walks_find(struct setup setup, uint64_t transitions) {
     struct walks walks = { .result = &other };
     other = (struct explore_result){ .path.config = config_for(setup) };

@@ -1,6 +1,6 @@
 /* threads: it runs under ThreadSanitizer, too. */
-/* The search sees every state of a model once, with any number of threads and while its table
- * grows.  The model here is a grid, on which a move goes one step right or down. */
+/* Tests that the search visits every state exactly once, with any number of threads and while its
+ * table grows.  The model is a grid in which each move goes one step right or down. */
 #include "harness/model_checker/search.h"
 #include "harness/model_checker/search_graph.h"
 
@@ -24,7 +24,7 @@ static void start(void *context, uint32_t index, struct successors *out) {
     add(out, 0, (int)index);
 }
 
-/* context: the column in which moves violate something, the lowest rank in row 7; or NULL. */
+/* `context` is NULL, or the column in which moves are violations.  The lowest rank is in row 7. */
 static enum expansion expand(void *context, const uint8_t *state, size_t bytes, bool alone,
                              struct successors *out) {
     struct point at;

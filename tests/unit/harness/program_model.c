@@ -1,6 +1,6 @@
 /* slow: it starts thousands of programs. */
-/* The reductions of `test --only model -- PROGRAM` change no verdict and lose no state.  The
- * programs are the random broken elections of tests/data/nodes/mistaken.c. */
+/* Tests that the reductions of `test --only model -- PROGRAM` change no verdict and lose no state.
+ * The programs are the random broken elections of tests/data/nodes/mistaken.c. */
 #include "harness/program_model/model.h"
 #include "harness/program_model/program_check.h"
 #include "harness/model_checker/config.h"
@@ -67,7 +67,7 @@ static void check_seed(int seed, struct explore_config config, bool reduce) {
 
 /* ---- verdicts ---- */
 
-/* Do the judges of a trace see the violation, too? */
+/* Returns true if the trace checkers also detect the violation. */
 static bool is_confirmed(void) {
     static struct monitor monitor;
     monitor_init(&monitor, &check.header, NULL);
@@ -100,7 +100,7 @@ TEST(a_hundred_random_broken_elections_get_the_same_verdict_without_reductions) 
         const bool fails = broken != PROPERTY_COUNT;
         found[broken]++;
         proved += check.uses_sets;
-        const bool walked = check.is_from_walk; /* then its length is left to chance */
+        const bool walked = check.is_from_walk; /* a random walk has an arbitrary length */
         walks += walked;
         guided += fails && !walked && check.explorer->tried_sets && check.stats.states < 200;
         if (fails && (check.uses_sets || !is_confirmed()))
@@ -108,12 +108,13 @@ TEST(a_hundred_random_broken_elections_get_the_same_verdict_without_reductions) 
 
         check_seed(seed, config, false);
         assert_false(check.uses_sets || check.used_symmetry);
-        if (fails && check.violated != broken && broken != PROPERTY_RECOVERY) { /* it breaks two */
+        /* Two properties are violated. */
+        if (fails && check.violated != broken && broken != PROPERTY_RECOVERY) {
             config.properties = UINT32_C(1) << broken;
             check_seed(seed, config, false);
         }
         if (walked && check.violated == PROPERTY_NODE_PROTOCOL)
-            continue; /* nearer, and always judged */
+            continue; /* found earlier, and always checked */
         if (!text_equal(reduced, verdict()) || (!walked && steps > check.steps + 2)) {
             fail_msg("seed %d: %s in %u steps, but without reductions %s in %u", seed, reduced,
                      steps, verdict(), check.steps);
@@ -130,11 +131,12 @@ TEST(a_hundred_random_broken_elections_get_the_same_verdict_without_reductions) 
 
 enum { SAVED_MAX = 200000 };
 static struct saved_state {
-    uint64_t key;       /* of the local states, crashes left and judges' memory */
+    uint64_t key;       /* hash of local states, remaining crashes and checker state */
     uint16_t state[60]; /* with message sets */
 } saved_state[SAVED_MAX];
 static size_t saved_count, uncovered;
-/* [with sets][node][term]: a bit for each node that it follows then; its own if it leads */
+/* Indexed by [with sets][node][term].  A bitmask of the nodes that the node follows in that term,
+ * with its own bit if it leads. */
 static uint16_t decisions[2][3][3];
 
 static uint64_t key_of(const struct explorer *explorer, const uint16_t *state) {
@@ -154,7 +156,7 @@ static int compare_saved(const void *a, const void *b) {
     return (one->key > other->key) - (one->key < other->key);
 }
 
-/* With all its renamings, if the search has made one state of them. */
+/* Saves the state, and all its renamings if symmetry reduction merged them. */
 static bool save_state(void *context, const uint8_t *bytes, uint32_t number, uint32_t depth) {
     const struct scope *scope = context;
     struct explorer *explorer = scope->explorer;
@@ -205,7 +207,8 @@ static void visit_all(bool sets, bool symmetric) {
     if (symmetric)
         model_symmetry_open(explorer);
     symmetric =
-        symmetric && model_symmetry_holds(explorer); /* L1 has asked about higher terms since */
+        /* The recovery check has since explored higher terms. */
+        symmetric && model_symmetry_holds(explorer);
     if (sets)
         model_start_sets(explorer);
     struct scope scope = { explorer, explorer->path->state, symmetric, .uses_sets = sets,
@@ -236,9 +239,9 @@ TEST(message_sets_cover_every_state_of_a_small_ring_and_have_the_same_decisions)
     }
 }
 
-/* ---- programs for which message sets are too much ---- */
+/* ---- programs that message sets over-approximate ---- */
 
-/* A leads, and sends "hello" with its `init`.  B answers each line that it gets with `response`. */
+/* A leads, and sends "hello" on `init`.  B replies to every line with `response`. */
 static void check_shell(const char *response) {
     static char script[1500];
     snprintf(

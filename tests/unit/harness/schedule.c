@@ -1,4 +1,4 @@
-/* Schedules of aimed faults: what is drawn, its scenario, and how it shrinks. */
+/* Tests fault schedules: their generation, their scenarios and shrinking. */
 #include "harness/random_faults/schedule.h"
 #include "harness/random_faults/schedule_generator.h"
 #include "harness/random_faults/schedule_script.h"
@@ -25,7 +25,7 @@ static struct trace_header cluster_of(uint8_t members, uint8_t store_nodes) {
     return header;
 }
 
-/* ---- drawing ---- */
+/* ---- generation ---- */
 
 TEST(every_template_and_trigger_for_systems_is_generated_and_makes_a_valid_scenario) {
     static struct scenario scenario;
@@ -54,7 +54,7 @@ TEST(every_template_and_trigger_for_systems_is_generated_and_makes_a_valid_scena
         }
     }
 
-    /* What only programs have is never drawn for a real system, and neither is a step. */
+    /* Faults and step triggers that only programs support are never generated for a real system. */
     for (int i = 0; (form = fault_template_at(&subject_system, i)) != NULL; i++)
         assert_int_equal(is_drawn[i], form->based_on == NULL &&
                                           (form->traits & (TRAIT_SIMULATED | TRAIT_PROGRAMS |
@@ -118,7 +118,7 @@ TEST(no_schedule_and_no_part_of_one_damages_a_disk_amid_other_faults) {
     }
 }
 
-/* Returns how many drawn faults pass the test. */
+/* Returns the number of generated faults that satisfy `test`. */
 static int count_drawn(struct schedule_generator generator,
                        bool (*test)(const struct scheduled_fault *)) {
     int count = 0;
@@ -159,7 +159,7 @@ TEST(a_generator_without_faults_gives_an_empty_schedule) {
         schedule_generate(&(struct schedule_generator){ &subject_system, .nodes = 3 }, 1).count, 0);
 }
 
-/* Does one of the first eight seeds open with these words? */
+/* Returns true if one of the first eight seeds starts with this fault. */
 static bool starts_with_fault(const struct schedule_generator *generator, const char *fault_text) {
     const struct trace_header header = cluster_of(3, 0);
     for (uint64_t seed = 1; seed <= 8; seed++) {
@@ -247,8 +247,8 @@ TEST(an_episode_repairs_all_its_faults_before_it_expects_anything) {
 
 /* ---- shrinking ---- */
 
-/* Shrinks a failure that needs these faults, and stays away the first `misses` times that a part
- * has them.  All runs that are due begin together, and end in reverse order. */
+/* Shrinks a failure that requires the faults in `needed`, and that does not reproduce in the first
+ * `misses` attempts.  All pending runs start together and finish in reverse order. */
 static unsigned shrink(unsigned needed, int misses, int *waves) {
     const struct schedule schedule = four_faults();
     struct shrinker shrinker;

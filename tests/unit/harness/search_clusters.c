@@ -1,11 +1,11 @@
-/* When a search of real clusters that has found no failure is a pass. */
+/* Tests when a search on real clusters that found no failure counts as a pass. */
 #include "harness/test_suite/test_search.h"
 #include "harness/test_suite/search_clusters.h"
 #include "campaign/results.h"
 
 #include "unit/test.h"
 
-/* Returns the exit code for so many runs that have passed, and so many of another sort. */
+/* Returns the exit code for `passed` passing runs and `others` runs of the kind `sort`. */
 static int exit_with(int passed, int others, enum test_total sort) {
     struct results results;
     struct text reason = text_local(200);

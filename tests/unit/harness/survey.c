@@ -1,5 +1,5 @@
-/* The table of `survey` and its conclusion, without a cluster: from a recorded run of Redis, and
- * from rows whose numbers are given. */
+/* Tests the table and conclusion of `survey` without a cluster, using a recorded Redis run and rows
+ * with given metrics. */
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -12,7 +12,7 @@
 #include "unit/survey_fixture.h"
 #include "unit/test.h"
 
-/* How record() changes the run. */
+/* Modifications that record() applies to the run. */
 enum change { UNCHANGED = 0, NO_WRITES_OF_B = 1, BUSY = 2, NO_VIOLATION = 4 };
 
 static void follow(const struct event *event, unsigned changes) {
@@ -24,7 +24,7 @@ static void follow(const struct event *event, unsigned changes) {
     monitor_replay(&monitor, event);
 }
 
-/* Begins a survey whose first row is a recorded partition of Redis, up to until_us.  The partition
+/* Starts a survey whose first row is a recorded Redis partition, up to until_us.  The partition
  * lasts from 5.6 s to 14.6 s, and the writes are read back at 28.2 s. */
 static struct entry *record(int64_t until_us, unsigned changes) {
     static struct trace_source source;
@@ -101,8 +101,9 @@ TEST(two_leader_claims_without_two_writers_get_a_note) {
                 "two nodes claimed to lead for 17.3 s[...]");
 }
 
-/* Runs are separated by commas.  Each is "FAULT DOWNTIME SPLIT-BRAIN LOST OUTCOME", with times in
- * seconds.  The outcome is pass, skip, open, or what has failed it: lost or split. */
+/* Adds comma-separated runs of the form "FAULT DOWNTIME SPLIT-BRAIN LOST OUTCOME", with times in
+ * seconds.  OUTCOME is pass, skip, open (inconclusive), or the cause of a failure: lost or
+ * split. */
 static void add_runs(const char *line) {
     char name[24], down[8], split[8], lost[8], outcome[8];
     begin_results();

@@ -1,4 +1,4 @@
-/* Which links a survey cuts, in clusters made of roles. */
+/* Tests which links a survey cuts, depending on the roles in the cluster. */
 #include <stdio.h>
 #include <string.h>
 
@@ -38,7 +38,7 @@ static void put(enum event_kind kind, uint8_t node, const char *role) {
     monitor_event(&monitor, &event);
 }
 
-/* The node reports this role, or with "down" and "up" it stops and starts. */
+/* Reports `role` for the node.  "down" and "up" stop and start the node instead. */
 static void become(uint8_t node, const char *role) {
     if (text_equal(role, "down") || text_equal(role, "up")) {
         put(role[0] == 'd' ? EVENT_STOP : EVENT_START, node, "");

@@ -1,24 +1,28 @@
-/* The state machine of a survey row, on a simulated service or database: how long its phases last,
- * what fails a row, and what it then says to change.
+/* Tests the state machine of a survey row on a simulated service or database: the lengths of its
+ * phases, its verdict and its advice.
  *
- * A row is written as its fault and what the nodes do, with times in seconds since the fault began:
+ * A row is written as its fault and the nodes' behaviour, with times in seconds since the fault:
  *
  *     partition: A works 0..7, B works 5, A waits 1..13, C succeeds 5
  *
- * A holds the lock before the fault, and D is the store, or leads it.  A copy prints ten lines a
- * second in the time in which it `works`, unless it is down or paused; it `limps` with one in two
- * seconds.  `succeeds` is like `works`, but counts from the last step.  The other verbs are `waits`
- * for the store, `exits`, `ends` for a line of --ends, and for the store `starts` and `leads`.
- * A copy that `counts` has the fencing token 1 in its lines.
- * With `every`, a copy that works finishes one job in each period, and none while it `skips`.
- * With `belief`, a copy that `ticks` begins a job every 20 s, and ends it 0.1 s later.
- * A copy that `loops` exits every two seconds.
- * A node that is shut down stops at once, unless it `lingers`.
- * Without a node, a word sets an option: `for 8`, `lease 5`.
+ * For a service, A holds the lock before the fault, and D is the store or its leader.  Verbs:
+ *     works          prints ten lines per second, unless the instance is down or paused
+ *     limps          prints one line every two seconds
+ *     succeeds       like `works`, but timed from the last step
+ *     waits          waits for the store
+ *     exits, loops   exits once, or every two seconds
+ *     ends           prints a line that matches --ends
+ *     counts         prints the fencing token 1 in its lines
+ *     skips          with `every`, omits the job that it otherwise finishes in each period
+ *     ticks          with `belief`, begins a job every 20 s and ends it 0.1 s later
+ *     lingers        does not stop immediately when it is shut down
+ *     starts, leads  for the store
+ * A word without a node sets an option: `for 8`, `lease 5`.
  *
  * In a database, A leads before the fault.  A node `leads`, `syncs`, `differs` from the leader or
- * `died`, and otherwise follows.  Its client `writes`, or `limps`; K is the outside client.
- * A node `acts` until it has `resigned`. */
+ * `died`, and otherwise follows.  Its client `writes` or `limps`; K is the external client.  A node
+ * `acts` until it has `resigned`.
+ */
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -67,7 +71,7 @@ static struct fact {
     int64_t from_us, until_us;
 } facts[FACTS_MAX];
 
-/* ---- the rig ---- */
+/* ---- the fixture ---- */
 
 static void put(struct event event) {
     event.t_us = now_us;
@@ -87,14 +91,15 @@ static struct event system_event_of(enum system_event_kind kind, uint8_t node) {
     return event;
 }
 
-/* Returns the time by which facts go.  The row without a fault counts from its start. */
+/* Returns the time that facts refer to.  In the row without a fault, it counts from the row's
+ * start. */
 static int64_t fact_time_us(void) {
     if (row.plan.fault->survey->sequence == SEQUENCE_NO_FAULT)
         return time_max(now_us - READY_US, 0);
     return row.fault_us != TIME_NEVER ? now_us - row.fault_us : -TICK_US;
 }
 
-/* Returns the fact that says this of the node now, or NULL. */
+/* Returns the fact with this node and verb that applies now, or NULL. */
 static const struct fact *fact_now(uint8_t node, const char *verb) {
     const bool is_last = text_equal(verb, "succeeds");
     if (is_last && !survey_row_has_last_step(&row))
@@ -296,7 +301,7 @@ static bool run_script(void) {
     return true;
 }
 
-/* Does what survey_run.c does. */
+/* Mirrors survey_run.c. */
 static void advance_row(void) {
     while (!has_ended && run_script()) {
         const struct survey_action action = survey_row_next(&row, &monitor, now_us);
@@ -359,7 +364,7 @@ static void read_setting(const char *word, int64_t us) {
         { "every", &system_setup(&header)->every_us },
         { "lease", &system_setup(&header)->lease_us },
         { "latency", &latency_us },
-        { "busy", &busy_us }, /* of each second */
+        { "busy", &busy_us }, /* per second */
         { "overlap", &header.programs.overlap_us },
     };
 
@@ -489,7 +494,7 @@ static void run_alone(const char *line) {
     run_row(line);
 }
 
-/* The output is how many seconds the failover, the recovery and the last step have lasted. */
+/* Prints the durations of the failover, the recovery and the last step, in seconds. */
 static void lengths(const char *line, struct text *out) {
     run_alone(line);
     for (enum survey_phase i = PHASE_FAILOVER; i < SURVEY_PHASES; i++)
@@ -497,7 +502,7 @@ static void lengths(const char *line, struct text *out) {
                   (int)((row.phase[i].until_us - row.phase[i].from_us) / US_PER_S));
 }
 
-/* The output is the row of the table. */
+/* Prints the row of the table. */
 static void cells(const char *line, struct text *out) {
     run_alone(line);
     for (enum summary_metric number = 0; number < SUMMARY_TIME_METRIC_COUNT; number++)
@@ -508,7 +513,7 @@ static void cells(const char *line, struct text *out) {
     text_add(out, entry_verdict_word(entry));
 }
 
-/* The output is the verdict, the reason of a failure, the remarks, and after ">" each remedy. */
+/* Prints the verdict, the reason for a failure, the notes, and each piece of advice after ">". */
 static void describe_result(const char *line, struct text *out) {
     run_alone(line);
     text_add(out, entry_verdict_word(entry));
@@ -613,7 +618,7 @@ TEST(the_evidence_is_in_the_details_and_in_json) {
         "\"C\":{\"check\":\"local-read\",\"compared\":9,\"missing\":0,\"extra\":0}[...]");
 }
 
-/* No other test can afford a whole survey. */
+/* The other tests would be too slow with a whole survey. */
 TEST(no_row_passes_if_nothing_works_after_its_fault) {
     const struct fault_template *fault;
     for (int i = 0; (fault = survey_fault_at(i)) != NULL; i++) {
@@ -664,7 +669,7 @@ TEST(load_exempts_neither_an_exit_nor_errors_while_others_are_served) {
         "db kill: busy 0.9, B leads 2, B writes 2, K writes 60 => FAIL: [...] 46.0 s [...]\n");
 }
 
-/* ---- how long ---- */
+/* ---- durations ---- */
 
 TEST(a_fault_of_the_holder_lasts_until_another_instance_has_worked_for_a_while) {
     SCRIPT(lengths, "partition: B works 5, C succeeds 5   => 9 4 9\n"
@@ -719,7 +724,7 @@ TEST(the_last_step_has_its_own_column) {
                   "partition: A works 0, B works 5 => 5.0 s | 0 | 20.9 s+ | FAIL\n");
 }
 
-/* ---- the sentences ---- */
+/* ---- messages and advice ---- */
 
 TEST(a_split_brain_gets_advice_that_matches_the_observations) {
     SCRIPT(
@@ -945,7 +950,7 @@ TEST(a_skipped_job_is_counted_and_checked_before_the_last_step) {
 
 /* ---- the whole survey ---- */
 
-/* The output is the faults of a service whose store has so many nodes. */
+/* Prints the faults of a service whose store has the given number of nodes. */
 static void faults(const char *line, struct text *out) {
     begin_survey((uint8_t)atoi(line));
     for (int i = 0; survey_fault_at(i) != NULL; i++) {

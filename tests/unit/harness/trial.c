@@ -1,6 +1,6 @@
 /* deep: more random cases. */
-/* Random faults: a plan stays within what its policy guarantees, violates nothing, brings about the
- * situations that matter, and finds broken rules; a plan that fails can be shortened. */
+/* Tests random fault plans.  A plan stays within the guarantees of its policy, causes no violation,
+ * reaches the important situations, and detects broken rules.  A failing plan can be shrunk. */
 #include "harness/random_faults/fault_plan.h"
 #include "harness/random_faults/sometimes.h"
 #include "harness/random_faults/sometimes.h"
@@ -47,7 +47,7 @@ static void generate_plan(enum quorum_policy policy, uint64_t seed) {
     plan_draw(&plan, &options, seed);
 }
 
-/* Leaves the commands that a seed gives in `plan`. */
+/* Runs the seed, and stores its commands in `plan`. */
 static void run_seed(enum quorum_policy policy, uint64_t seed) {
     generate_plan(policy, seed);
     assert_true(passes(NULL));
@@ -67,7 +67,7 @@ TEST(the_same_seed_generates_the_same_plan) {
     }
 }
 
-/* It can be read back for the plan's ring, so its nodes exist. */
+/* Checks that the command can be parsed for the plan's ring, which proves that its nodes exist. */
 static void check_command(const struct command *command) {
     const int32_t rho = (int32_t)plan.config.timers.drift_ppm;
     struct text written = text_local(256), again = text_local(256);
@@ -80,8 +80,8 @@ static void check_command(const struct command *command) {
     assert_uint_in_range(command->drift_ppm + rho, 0, 2 * rho);
 }
 
-/* They are valid, in the order of time, and hide no live node from the quorum `none`.  Returns a
- * bit for each kind of command among them. */
+/* Checks that the commands are valid and in time order, and that they hide no running node from the
+ * quorum `none`.  Returns a bitmask of their kinds. */
 static uint32_t check_commands(const struct fault_plan *executed_plan) {
     const struct timers *timers = &executed_plan->config.timers;
     uint32_t kinds = 0;
@@ -125,7 +125,7 @@ TEST(a_plan_without_one_node_has_a_ring_of_the_others_and_the_same_timers) {
 
 static void without_b(const char *line, struct text *out) {
     plan_draw(&plan, &(struct plan_options){ .nodes_min = 4, .nodes_max = 4 }, 1);
-    assert_false(plan_remove_node(&plan, B)); /* never fewer than were asked for */
+    assert_false(plan_remove_node(&plan, B)); /* never below the requested minimum */
     plan.nodes_min = NODES_MIN;
     plan.count = 1;
     assert_true(command_parse(line, 4, &plan.fault[0].command) && plan_remove_node(&plan, B));
@@ -157,7 +157,7 @@ static void fold(struct event_sink *sink, const struct event *event) {
     state_apply_event(&last, event);
 }
 
-/* A sanitizer gets too few seeds to see everything. */
+/* Sanitized builds run too few seeds to reach every situation. */
 static void survives(enum quorum_policy policy) {
     const uint64_t seeds = is_sanitized() ? 100 : runs_all_cases() ? 2000 : 200;
     options = options_for(policy);
@@ -206,9 +206,9 @@ TEST(quorum_none_survives_crashes_and_small_delays) {
     survives(QUORUM_NONE);
 }
 
-/* Within how many seeds, and as what, each broken rule is found.  Those without a number are found
- * only by the model checker: terms that race do no lasting harm, and candidates that do not give
- * way hardly ever return together. */
+/* For each broken rule: the number of seeds needed to detect it, and the violated property.  Only
+ * the model checker detects the rules without a number: racing terms have no lasting effect, and
+ * candidates that do not yield rarely return together. */
 static const struct finding {
     int within;
     const char *as;
@@ -242,7 +242,7 @@ static const struct finding {
     [RULE_TERM_AT_ONCE] = { .as = "" },
 };
 
-/* Leaves the first plan that fails in `plan`. */
+/* Stores the first failing plan in `plan`. */
 static void find(enum rule rule) {
     const struct finding *row = &findings[rule];
     options = options_for(row->policy);
@@ -287,7 +287,7 @@ static int count_repairs(void) {
     return count;
 }
 
-/* Without the cure no leader would be due. */
+/* Without the repair, no leader would be required. */
 TEST(a_shrunk_plan_fails_in_the_same_way_and_keeps_the_repair_that_it_needs) {
     FOR_EACH (rule, "stable-storage", "reply-quorum", "candidate-timeout") {
         find(rule_by_name(rule));

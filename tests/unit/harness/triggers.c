@@ -1,5 +1,5 @@
-/* The steps of programs at which a fault can be aimed, told from a trace that is written by hand.
- */
+/* Tests the detection of the protocol steps that can trigger a fault, on hand-written traces of
+ * programs. */
 #include "harness/random_faults/triggers.h"
 #include "harness/random_faults/schedule.h"
 #include "core/base/node.h"
@@ -18,7 +18,7 @@ static void put(const struct event *event) {
     (void)triggers_on_event(&triggers, &seen, event);
 }
 
-/* Tells who has taken which steps, and forgets them. */
+/* Prints and clears the steps that each node has taken. */
 static void print_steps(struct text *out) {
 #define X(symbol, description, ...) [TRIGGER_##symbol] = description,
     static const char *const names[TRIGGER_COUNT] = { STEP_TRIGGERS(X) };
@@ -37,7 +37,7 @@ static void print_steps(struct text *out) {
     text_add(out, out->length == 0 ? "none" : "");
 }
 
-/* Besides those of trace_rig.h there are the lines `timer X` and `steps`. */
+/* Accepts the lines of trace_fixture.h, `timer X` and `steps`. */
 static void step(const char *text, struct text *out) {
     const char *line = consume_time(text);
     if (consume(&line, "timer")) {

@@ -1,4 +1,5 @@
-/* The workers, with runs that need no cluster.  They wait for each other, never for a time. */
+/* Tests the worker pool with fake runs that need no cluster.  The runs wait for each other, never
+ * for a fixed time. */
 #include <signal.h>
 #include <stdatomic.h>
 #include <sys/mman.h>
@@ -20,11 +21,11 @@ enum { FAKES_MAX = 3, NEVER = 99, HUGE_COST = 1000000 };
 
 struct fake {
     int priority;
-    int waits_for; /* until so many have begun */
+    int waits_for; /* waits until this many jobs have started */
     int64_t millicores;
     bool dies, is_uncertain;
 
-    int found_running; /* its result: itself included */
+    int found_running; /* result: the number of running jobs, including this one */
 };
 
 static struct {
@@ -97,7 +98,7 @@ static uint64_t next_ended(void) {
     return job->run.order.position;
 }
 
-/* This ends only if both run at the same time. */
+/* Terminates only if both jobs run concurrently. */
 static void run_two_in_parallel(int width, struct fake fake) {
     fake.waits_for = 2;
     open_pool(width);

@@ -1,5 +1,4 @@
-/* Whole logs: the order of their lines, repetitions, and the files, archives and folders that they
- * come in. */
+/* Tests reading whole logs: line order, repetitions, and files, archives and folders. */
 #include <fcntl.h>
 #include <unistd.h>
 #include <zstd.h>
@@ -30,7 +29,7 @@ static long ms_of(int64_t us) {
     return (long)((us - MARCH_5_US) / US_PER_MS);
 }
 
-/* Each fact as SECOND or SECONDxTIMES; a / stands where the stamps have run backwards. */
+/* Formats each fact as SECOND or SECONDxTIMES.  A / marks where the timestamps went backwards. */
 static const char *times(const struct facts *facts) {
     static char bytes[600];
     struct text out = text_init(bytes, sizeof bytes);
@@ -50,7 +49,7 @@ static const char *times(const struct facts *facts) {
     return bytes + 1;
 }
 
-/* "MESSAGE: SECOND SECOND; MESSAGE: ...": a log of these lines. */
+/* Reads a log described as "MESSAGE: SECOND SECOND; MESSAGE: ...". */
 static void facts_of(const char *plan, struct text *out) {
     begin_log();
     while (*plan != '\0') {
@@ -210,7 +209,7 @@ static void remove_folder(void) {
     (void)!system(text_temp("rm -r %s", folder));
 }
 
-/* With A.log, which is too long to be read in one piece, and the same packed as `zstd`. */
+/* Creates A.log, which is too long for a single read, and a compressed copy named `zstd`. */
 static void enter_folder(void) {
     static char text[6000 * 40], packed[sizeof text];
     if (*text != '\0')
@@ -225,7 +224,7 @@ static void enter_folder(void) {
     assert_int_equal(fclose(plain) | fclose(zstd), 0);
 }
 
-/* "$ COMMAND" prepares something; anything else is a path to read. */
+/* "$ COMMAND" runs a setup command.  Any other line is a path to read. */
 static void open_path(const char *line, struct text *out) {
     enter_folder();
     if (consume(&line, "$")) {
@@ -294,7 +293,7 @@ TEST(an_archive_that_asks_for_a_huge_window_is_rejected) {
     SCRIPT(open_path, "$ printf '\\50\\265\\57\\375\\0\\210' > wide\n"
                       "wide => bad trace: wide needs more than 64 MiB of memory [...]\n");
     if (system("xz --lzma2=dict=96MiB,mf=hc3 < A.log > wide 2> /dev/null") != 0)
-        return; /* it is not installed */
+        return; /* zstd is not installed */
 
     SCRIPT(open_path, "wide => bad trace: wide needs more than 64 MiB of memory [...]\n"
                       "$ xz -9 < A.log > wide\n"

@@ -1,4 +1,4 @@
-/* Single lines, against the built-in rules. */
+/* Tests the matching of single lines against the built-in rules. */
 #include "logs/live/line_matcher.h"
 
 #include "unit/test.h"

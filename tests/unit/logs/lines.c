@@ -1,4 +1,4 @@
-/* One line of a log: its time stamp, its writer, and the rules that match it. */
+/* Tests the parsing of one log line: its timestamp, its writer, and the rules that match it. */
 #include "core/base/calendar.h"
 #include "core/base/error.h"
 #include "core/base/text.h"
@@ -11,9 +11,9 @@
 
 #include "unit/logs_fixture.h"
 
-/* ---- time stamps ---- */
+/* ---- timestamps ---- */
 
-/* "SECONDS+MILLISECONDS ZONE WRITER" of a log of just this line. */
+/* Reads a log with only this line, and prints "SECONDS+MILLISECONDS ZONE WRITER". */
 static void timestamp_of(const char *line, struct text *out) {
     const struct facts *facts = read_log(line);
     const struct log *log = facts->logs;
@@ -128,7 +128,7 @@ TEST(a_level_is_not_a_host_and_a_date_in_a_sentence_is_not_a_timestamp) {
                          "2024-03-05 24:08:09 x                            => none\n");
 }
 
-/* Those of all facts, to the minute. */
+/* Returns the dates of all facts, to the minute. */
 static const char *dates(const struct facts *facts) {
     static char bytes[200];
     struct text out = text_init(bytes, sizeof bytes);
@@ -139,7 +139,7 @@ static const char *dates(const struct facts *facts) {
     return bytes;
 }
 
-/* "STAMP; STAMP": a log with a line for each. */
+/* Reads a log with one line for each timestamp in "TIMESTAMP; TIMESTAMP". */
 static void dates_of(const char *timestamps, struct text *out) {
     begin_log();
     if (consume(&timestamps, "written in 2026:"))
@@ -197,7 +197,7 @@ TEST(a_year_a_date_or_a_zone_that_comes_later_or_in_another_log_counts_for_all_l
     EXPECT_TEXT(date_of(end_log()->logs->facts->line.at.from_us), "2019-03-01 07:00:00.000");
 }
 
-/* ---- where a line ends, and who wrote it ---- */
+/* ---- line boundaries and writers ---- */
 
 TEST(a_truncated_line_yields_no_wrong_fact) {
     static const char power_cut[] = "2024-03-05 07:00:00 became leader at term 1\0\0\0"
@@ -310,7 +310,7 @@ TEST(patterns_see_a_line_without_its_timestamps_and_json_as_fields) {
            "{\"msg\":\"leader at term 12            => leader at term\n");
 }
 
-/* "PATTERN ~ LINE": the fields that it fills, or whether it matches. */
+/* Takes "PATTERN ~ LINE", and prints the captured fields, or whether the pattern matches. */
 static void match(const char *both, struct text *out) {
     static const char *const names[] = { "me", "who", "as", "group", "key" };
     const char *tilde = strstr(both, " ~ ");
@@ -399,7 +399,7 @@ TEST(a_rule_that_has_often_nearly_matched_still_matches) {
     }
 }
 
-/* Without a bound this would take longer than any test may. */
+/* Without a bound, this would exceed the test's time limit. */
 TEST(matching_gives_up_on_a_hostile_line) {
     static char line[LOG_LINE_BYTES];
     for (size_t i = 0; i + 1 < sizeof line; i++)

@@ -1,4 +1,4 @@
-/* The passwords in a log are hidden before anything else reads it. */
+/* Tests that passwords in a log are hidden before any other processing. */
 #include "core/base/error.h"
 #include "core/base/text.h"
 #include "logs/read/fact.h"

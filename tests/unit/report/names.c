@@ -1,4 +1,4 @@
-/* The names of nodes, shortened for a timeline. */
+/* Tests how node names are shortened for a timeline. */
 #include <string.h>
 
 #include "report/names.h"

@@ -1,4 +1,4 @@
-/* The report of a subject that has no part for reports. */
+/* Tests the report of a subject without report hooks. */
 #include "core/base/node.h"
 #include "report/document.h"
 #include "report/run_record.h"

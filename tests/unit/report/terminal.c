@@ -1,4 +1,4 @@
-/* A document as plain text, and what its other formats share with that. */
+/* Tests the plain text rendering of a document, and the behaviour that other formats share. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

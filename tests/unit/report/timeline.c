@@ -1,4 +1,4 @@
-/* A timeline stays bounded however long a run is, and loses no write and no mark on the way. */
+/* Tests that a timeline stays bounded in a run of any length, without losing writes or marks. */
 #include "core/base/time.h"
 #include "report/timeline.h"
 #include "unit/test.h"

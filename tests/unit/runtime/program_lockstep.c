@@ -1,6 +1,6 @@
-/* Programs in virtual time repeat themselves byte for byte: for the same seed, in processes that
- * are reused, and when a recording drives them.  One that does not is reported.  At the end: what
- * `test --only model -- PROGRAM` relies on. */
+/* Tests that programs in virtual time are deterministic byte for byte: with the same seed, in
+ * reused processes, and when driven by a recording.  Nondeterministic programs must be reported.
+ * The last tests cover the assumptions of `test --only model -- PROGRAM`. */
 #include "harness/program_model/cache.h"
 #include "core/base/error.h"
 #include "core/base/node.h"
@@ -22,8 +22,8 @@
 
 enum { A, NODES = 3, EVENTS_MAX = 4000, MS = 1000 };
 
-/* When it is woken it stores its seed and sends it to B and C.  `first` runs before that,
- * $more is added to its state, and $after runs last. */
+/* On a wake-up, the node stores its seed and sends it to B and C.  `first` runs before that, $more
+ * is added to its state, and $after runs last. */
 #define NODE(first)                                                                                \
     SHELL "while read -r line; do\n"                                                               \
           "  seed=${line#*'\"seed\":'} seed=${seed%%,*}\n" first "\n"                              \
@@ -76,7 +76,7 @@ static void begin(struct record *record, const char *node, uint64_t seed, enum l
         fail_msg("%s", info.text);
 }
 
-/* "100 kill A; 400": commands at their milliseconds, and the end of the run. */
+/* Runs steps such as "100 kill A; 400": commands with their times in ms, then the end time. */
 static void finish(const char *steps) {
     for (;;) {
         const int64_t until_us = consume_number(&steps) * MS;
@@ -131,7 +131,7 @@ static const char *errors(const struct record *record) {
     return bytes;
 }
 
-/* ---- the same again ---- */
+/* ---- determinism ---- */
 
 TEST(the_same_seed_gives_the_same_events_and_another_seed_others) {
     run_node(&first, plain, 1, LOCKSTEP_CHECK_DETERMINISM);
@@ -152,7 +152,7 @@ TEST(a_node_may_ignore_resign) {
 
 /* ---- reused processes ---- */
 
-/* Plays the same run twice with a pool, and returns that. */
+/* Executes the same run twice with a process pool, and returns the pool. */
 static struct process_pool *run_twice(const char *node) {
     the_launcher()->pool = pool_open();
     run_node(&first, node, 1, LOCKSTEP_PLAIN);
@@ -267,7 +267,7 @@ TEST(a_kill_mid_answer_comes_after_any_line_but_the_last) {
     assert_int_equal(seen, 7);
 }
 
-/* ---- programs that do not repeat themselves ---- */
+/* ---- nondeterministic programs ---- */
 
 TEST(unseeded_randomness_is_reported_once) {
     run_node(&first, NODE("seed=$$"), 1, LOCKSTEP_CHECK_DETERMINISM);
@@ -281,7 +281,7 @@ TEST(a_counter_that_is_missing_from_the_memory_is_reported) {
     EXPECT_TEXT(errors(&first), "[...]from its \"memory\" alone[...]");
 }
 
-/* If the second one comes late it counts as the next answer, so there may be other errors. */
+/* A late second state counts as the next response, so there may be other errors. */
 TEST(a_second_state_is_reported_once) {
     run_node(&first, NODE("after='send ringleader state'"), 1, LOCKSTEP_CHECK_DETERMINISM);
     const char *found = strstr(errors(&first), "writes more after its \"state\"");
@@ -291,7 +291,7 @@ TEST(a_second_state_is_reported_once) {
 
 /* ---- the search ---- */
 
-/* With one kill, of nodes that answer each line like this and then with a state. */
+/* Explores with one kill.  The nodes reply to each line with `response` and then a state. */
 static struct cache *explore(uint8_t nodes, bool symmetry, const char *response) {
     static char script[600];
     const struct search_limits limits = { .jobs = 1,
@@ -318,7 +318,8 @@ static struct cache *explore(uint8_t nodes, bool symmetry, const char *response)
 }
 #define STORE "send ringleader store '\"value\":1'"
 
-/* The first spelling of the same value.  ' is a double quote; `renamed` turns A B C into B C A. */
+/* Prints the first spelling seen of the same value.  ' is a double quote, and `renamed` maps A B C
+ * to B C A. */
 static void look_up(const char *line, struct text *out) {
     static const uint8_t rotation[NODES_MAX] = { 1, 2, 0 };
     const bool renamed = consume(&line, "renamed");
@@ -363,7 +364,7 @@ TEST(a_node_can_crash_between_any_two_things_that_it_does) {
                           "to-B store to-C dies, stored\n");
 }
 
-/* Both alive, A dead, B dead, both alive again. */
+/* The states are: both up, A down, B down, both up again. */
 TEST(states_that_differ_only_in_names_count_once_unless_a_node_acts_on_its_name) {
     explore(2, false, ":");
     assert_int_equal(check.stats.states, 4);

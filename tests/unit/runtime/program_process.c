@@ -1,4 +1,5 @@
-/* A program's lines arrive whole, its exit is reported, and nothing of it outlives the launcher. */
+/* Tests that a program's lines arrive whole, that its exit is reported, and that none of its
+ * processes outlives the launcher. */
 #include <fcntl.h>
 #include <poll.h>
 #include <sys/wait.h>
@@ -19,7 +20,8 @@ AFTER_EACH_TEST {
     close_launcher();
 }
 
-/* "$ COMMAND" starts it and "> LINE" writes to it.  Then, as for "...", the next thing is read. */
+/* "$ COMMAND" starts a program, "> LINE" writes to it, and "..." does nothing.  Each step then
+ * reads the next line or exit. */
 static void interact(const char *step, struct text *out) {
     const char *line;
     size_t length;
@@ -61,7 +63,7 @@ TEST(an_exit_is_described_by_its_status_and_the_last_line_of_this_incarnation) {
 
 static void ignore_signal(int number) {}
 
-/* A new program is in our process group for a moment, so a Ctrl-Z can reach it. */
+/* A new program is briefly in the test's process group, so a Ctrl-Z can reach it. */
 TEST(ctrl_z_during_its_start_does_not_stop_a_program) {
     const pid_t parent = getpid(), group = getpgrp();
     (void)the_launcher();
@@ -92,8 +94,9 @@ TEST(ctrl_z_during_its_start_does_not_stop_a_program) {
     assert_int_equal(stopped, 0);
 }
 
-/* Children in the program's group, in their own, and one whose parent has gone.  They and nobody
- * else hold the pipe open; they open it through /proc, since process_start() closes all others. */
+/* Starts children in the program's process group and in their own group, and an orphan.  Only they
+ * hold the pipe open.  They open it through /proc, because process_start() closes all other
+ * descriptors. */
 static void start_family(int held) {
     SCRIPT(interact,
            text_temp("$ exec 9> /proc/%ld/fd/%d || exit 1; sleep 1000 & setsid sleep 1000 & "

@@ -1,5 +1,5 @@
-/* Each line that a program can write is understood, or refused with what is wrong and what would be
- * right.  In this file ' stands for a double quote. */
+/* Tests that each line from a program is either parsed, or rejected with the error and the valid
+ * form.  In this file, ' stands for a double quote. */
 #include "core/base/json.h"
 #include "core/base/text.h"
 #include "core/trace/event.h"
@@ -57,7 +57,7 @@ static void add_survives(struct text *out) {
     }
 }
 
-/* What was understood, and after ! what was wrong. */
+/* Prints the parsed fields, and any error after a !. */
 static void line(const char *written, struct text *out) {
     static char json[300]; /* `parsed` points into it */
     struct text wrong = text_local(EVENT_TEXT_BYTES);

@@ -1,5 +1,6 @@
 /* threads: it runs under ThreadSanitizer, too. */
-/* Programs in real time: real processes on real pipes, most of them with a node A that differs. */
+/* Tests programs in real time, with real processes and pipes.  In most tests, node A behaves
+ * differently from the others. */
 #include <stdatomic.h>
 #include <sys/resource.h>
 #include <unistd.h>
@@ -33,7 +34,7 @@ static const char functions[] =
           "}\n"
           "read -r line\n"; /* init */
 
-/* What A and the others do once they have read `init`. */
+/* Starts the nodes.  `a` and `others` are the shell code that runs after `init` has been read. */
 static void start_nodes(uint8_t nodes, const char *a, const char *others) {
     static char script[2000];
     static struct trace_header header;
@@ -53,7 +54,7 @@ AFTER_EACH_TEST {
     close_launcher();
 }
 
-/* A copy of its nodes and links, taken under the lock. */
+/* Returns a snapshot of the nodes and links, taken under the lock. */
 static const struct host *host(void) {
     static struct host copy;
     assert_true(cluster_begin_step(cluster));
@@ -205,7 +206,7 @@ TEST(a_pause_suspends_a_program_that_has_its_own_clock) {
     run_to(paused_us);
     assert_int_equal(TOTAL(EVENT_SEND), ticks);
 
-    /* It runs during a step, but a busy machine may not give it a core in each. */
+    /* The program runs during a step, but a busy machine may not schedule it in every step. */
     for (int step = 1; step <= 300 && TOTAL(EVENT_SEND) == ticks; step++) {
         cluster_run_for(cluster, 100 * US_PER_MS);
         run_to(paused_us + step * 100 * US_PER_MS);
@@ -249,9 +250,10 @@ TEST(a_speed_that_does_not_affect_all_programs_is_noted_once) {
     assert_int_equal(TOTAL(EVENT_COMMAND), 1);
 }
 
-/* ---- a node that misbehaves holds nobody up ---- */
+/* ---- a misbehaving node does not block the others ---- */
 
-/* A hop takes 1 ms.  The machine may be busy, but a flood would delay them without end. */
+/* A hop takes 1 ms.  A busy machine may delay B and C, but a flood would delay them
+ * indefinitely. */
 static void assert_b_and_c_continue(void) {
     const int64_t from_us = cluster_now_us(cluster);
     for (int i = 0; i < 100; i++)
@@ -281,7 +283,7 @@ TEST(a_node_that_never_reads_is_stopped_and_blocks_nobody) {
     assert_b_and_c_continue();
 }
 
-/* A reads a byte now and then, so it lives however long the machine needs for 8 MB. */
+/* A reads a byte now and then, so it stays alive however long the machine needs for 8 MB. */
 TEST(a_node_that_reads_too_slowly_blocks_nobody) {
     start_nodes(3, "ready; while sleep 0.3; do dd bs=1 count=1 of=/dev/null; done",
                 "ready; fill='\"fill\":\"'$(printf %060000d 0)'\"'; send C ball\n"

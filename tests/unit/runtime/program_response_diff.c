@@ -1,4 +1,5 @@
-/* What a program that is not repeatable is told.  A ' stands for a ". */
+/* Tests the description of how two responses of a nondeterministic program differ.  In this file, '
+ * stands for ". */
 #include "unit/test.h"
 
 #include "runtime/program/response_diff.h"

@@ -1,4 +1,4 @@
-/* In virtual time, a program is not blamed for the time in which it waits for a core. */
+/* Tests that a program in virtual time is not blamed for the time that it waits for a CPU. */
 #include <sched.h>
 #include <stdlib.h>
 #include <sys/resource.h>
@@ -30,13 +30,13 @@ AFTER_EACH_TEST {
     close_launcher();
 }
 
-/* The machine is not vouched for, and one answer is waited for at most so long. */
+/* Limits the wait for one response to `ms`, without assuming an idle machine. */
 static void wait_at_most(int64_t ms) {
     the_launcher()->assumes_idle_machine = false;
     the_launcher()->wait_max_ns = ms * NS_PER_MS;
 }
 
-/* Starts a command, and waits for its first answer. */
+/* Starts a command, and waits for its first response. */
 static void start(struct process *process, const char *command) {
     wait_at_most(60000);
     assert_int_equal(process_start(process, the_launcher(), command, &info), ERR_NONE);
@@ -68,7 +68,7 @@ TEST(a_program_that_waits_for_a_cpu_does_not_use_up_its_time) {
     assert_true(process_write_line(&program, "go", 2));
     wait_at_most(800);
     assert_int_equal(response_read(&response, &program, 500 * NS_PER_MS), RESPONSE_CPU_STARVED);
-    process_close(&competitor); /* first, for even to die takes a core */
+    process_close(&competitor); /* first, because even exiting needs a CPU */
 #endif
 }
 
@@ -77,8 +77,8 @@ static void count_errors(struct event_sink *sink, const struct event *event) {
     errors += event->kind == EVENT_ERROR;
 }
 
-/* Starts a run whose first answer is given up long before its time is used up, and returns the
- * error that ends it. */
+/* Starts a run that abandons the first response long before the program's time limit.  Returns the
+ * error that ends the run. */
 static enum err start_run(void) {
     struct trace_header header = header_of_programs(2, 5000, 1);
     struct event_sink sink = { .put = count_errors };

@@ -1,4 +1,5 @@
-/* Which line of a program's output says why it has failed.  The traces are real, but shortened. */
+/* Tests which line of a program's output is reported as the reason for its failure.  The stack
+ * traces are real, but shortened. */
 #include "unit/test.h"
 
 #include "runtime/program/stderr_tail.h"

@@ -1,6 +1,7 @@
 /* deep: more random cases. */
-/* The answers to "why?" agree with the protocol.  In runs with random faults, the answer that an
- * event's recorded reason gives is compared with the one derived from the state before it. */
+/* Tests that explanations agree with the protocol.  In runs with random faults, the explanation
+ * from an event's recorded reason is compared with the explanation derived from the preceding
+ * state. */
 #include "harness/random_faults/fault_plan.h"
 #include "harness/test_suite/trial.h"
 #include "core/base/text.h"
@@ -23,7 +24,7 @@ static struct trial trial;
 static struct run_result result;
 static struct fault_plan plan;
 static struct trace_header header;
-static struct history history, no_reasons; /* the second has none for votes and messages */
+static struct history history, no_reasons; /* no_reasons: none on votes and messages */
 static struct explanation explanation;
 static struct history_cursor cursor;
 
@@ -78,7 +79,7 @@ static void fail_about(const struct event *event, const char *problem) {
     fail();
 }
 
-/* Do they name the same guard, once as held and once as failed? */
+/* Returns true if both lines name the same guard, but it holds in one and fails in the other. */
 static bool contradicts(const struct explanation_line *one, const struct explanation_line *other) {
     const char *colon = strstr(one->text, ": ");
     const bool guards = (one->kind == EXPLANATION_HELD || one->kind == EXPLANATION_FAILED) &&
@@ -89,7 +90,8 @@ static bool contradicts(const struct explanation_line *one, const struct explana
 
 static int compared;
 
-/* `explanation` is the answer from the event's reason; in `events` it must be derived. */
+/* Compares `explanation`, which comes from the event's reason, with the one derived from
+ * `events`. */
 static void compare(const struct history *events, const struct event *event, size_t number) {
     static struct explanation facts;
     explanation_from_history(events, &cursor, number, &facts);
@@ -102,13 +104,13 @@ static void compare(const struct history *events, const struct event *event, siz
     }
 }
 
-/* As if the trace ended with the message, or came from a program that gave no reasons. */
+/* Compares as if the trace ended with the message, or came from a program that gives no reasons. */
 static void compare_with_facts(const struct event *event, size_t number) {
     static struct event next;
     const size_t count = history.count;
     const bool answers = event->direct && event->origin != event->to; /* unless bound */
     if (event->kind == EVENT_DELIVER && !answers && number + 1 < count) {
-        /* rule 6 comes first, and belongs to the state before */
+        /* Rule 6 applies first, and belongs to the preceding state. */
         history_get(&history, number + 1, &next);
         const bool stepped = next.kind == EVENT_ROLE && reason_is_step_down(next.reason);
         history.count = number + (stepped ? 2 : 1);
@@ -119,7 +121,7 @@ static void compare_with_facts(const struct event *event, size_t number) {
     }
 }
 
-/* Some hundreds of events, spread over the run. */
+/* Explains a few hundred events, spread over the run. */
 static void explain_all(void) {
     static struct event event;
     const size_t stride = 1 + history.count / 700;

@@ -1,5 +1,6 @@
-/* An engine hands out events; a session numbers, judges and writes them and plays scenarios; a
- * second world repeats a run with other settings.  All on the simulator. */
+/* Tests engines, sessions and comparison clusters on the simulator.  An engine produces events.  A
+ * session numbers, checks and writes them, and runs scenarios.  A comparison cluster repeats a run
+ * with other settings. */
 #include <signal.h>
 #include <unistd.h>
 
@@ -88,7 +89,7 @@ static void submit(const char *text) {
     engine_submit(&engine, &command, 1);
 }
 
-/* How many events come up to then, and what the engine answers after them. */
+/* Returns the number of events up to until_us, and the engine's status after them. */
 static const char *consume_until(int64_t until_us) {
     static const char *const arguments[] = { [ENGINE_TIME] = "time",
                                              [ENGINE_IDLE] = "idle",
@@ -141,13 +142,13 @@ TEST(a_paced_engine_waits_for_the_next_event) {
     assert_int_equal(status, ENGINE_EVENT);
 }
 
-/* From here on, for the clock cannot be started again. */
+/* The clock stays stopped for all later tests, because it cannot be restarted. */
 TEST(without_a_terminal_time_passes_only_on_request) {
     assert_false(clock_is_manual());
     clock_set_manual();
     assert_true(clock_is_manual() && clock_now_us() == 0 && sys_now_ns() == 0);
     clock_advance(1500);
-    clock_set_manual(); /* does not turn it back */
+    clock_set_manual(); /* does not reset the clock */
     assert_true(clock_now_us() == 1500 && sys_now_ns() == 1500000);
 }
 
@@ -272,8 +273,8 @@ static void count_streamed(struct event_sink *sink, const struct event *streamed
     streamed_events++;
 }
 
-/* Gives the command as soon as 1 s is reached, and stops at the first violation, as `test` does.
- * The caller frees the trace. */
+/* Submits the command at 1 s and stops at the first violation, as `test` does.  The caller frees
+ * the returned trace. */
 static char *trace_of(const char *setup, const struct command *command, bool streams) {
     char *trace = NULL;
     size_t length;
@@ -331,7 +332,7 @@ static void run_scenario(const char *text) {
         fail_msg("%s", error_info.text);
 }
 
-/* Time passes, frame by frame; or an expectation is typed at the prompt. */
+/* Advances time frame by frame, or types an expectation at the prompt. */
 static void interact(const char *line, struct text *out) {
     struct statement statement;
     struct statement_error error;
@@ -400,7 +401,7 @@ TEST(expectations_from_the_prompt_are_checked_while_the_scenario_continues) {
            "100ms => expect leader C within 600ms (nobody leads): not met\n"
            "4s    => expect leader B within 10s: met\n");
     assert_int_equal(session.monitor.verdict.expectations_failed, 2);
-    /* one is still open */
+    /* One expectation is still pending. */
     for (int i = 1; i < SESSION_EXPECTS_MAX; i++)
         SCRIPT(interact, "expect term A >= 9 within 9s");
     SCRIPT(interact, "expect term A >= 9 within 9s => too many expectations are open[...]");
@@ -414,7 +415,7 @@ TEST(time_passes_in_a_lesson_even_if_all_nodes_are_down) {
                      "40ms => [...] revive A B C\n");
 }
 
-/* ---- a second world ---- */
+/* ---- a comparison cluster ---- */
 
 #define FIVE "nodes 5\nquorum majority\nseed 7\nengine sim\nhop 10ms\n"
 #define FAULTS                                                                                     \
@@ -428,7 +429,7 @@ static void record_first(const char *text) {
         history_add(&first, &event);
 }
 
-/* A second world with these settings follows the first to its end, frame by frame. */
+/* Runs a comparison cluster with these settings to the end of the first run, frame by frame. */
 static void follow_with(const char *settings, struct text *out) {
     struct settings over;
     struct statement_error error;

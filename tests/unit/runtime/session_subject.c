@@ -1,4 +1,5 @@
-/* How a run is set up, started and read back for a subject of which only the table is known. */
+/* Tests how a run is set up, started and read back for a subject that is defined only by its
+ * `struct subject`. */
 #include <stdlib.h>
 
 #include "cli/subject_unavailable.h"
@@ -30,7 +31,7 @@
 
 struct toy_setup {
     int64_t nap_us;
-    bool is_complete; /* no setting */
+    bool is_complete; /* not a setting */
 };
 #define toy_setup(holder) PRIVATE_DATA(struct toy_setup, &(holder)->programs)
 
@@ -58,7 +59,7 @@ static void find_unfinished(const struct state *state, struct pending_work *out)
     out->busy_description = "the end of the nap";
 }
 
-/* `poke` needs an answer, which only B gives. */
+/* `poke` needs a response, which only B gives. */
 static struct node_set responders(const struct command *command, const struct state *state) {
     return command->kind == COMMAND_CUSTOM ? command->nodes : SET_EMPTY;
 }
@@ -122,7 +123,7 @@ TEST(a_subject_is_chosen_by_its_name_and_starts_on_the_engines_that_it_has) {
     free(session);
 }
 
-/* Simulates the scenario for at most an hour, and writes its exit code and the reason. */
+/* Simulates the scenario for at most an hour, and prints its exit code and the reason. */
 static void run_to_end(const char *lines, struct text *out) {
     static struct session session;
     struct event event;

@@ -1,5 +1,5 @@
-/* Where the events of a past run come from: a trace file, which is refused where it is out of
- * order, and the history in memory. */
+/* Tests the two sources of past events: a trace file, which must be in order, and the in-memory
+ * history. */
 #include <unistd.h>
 
 #include "core/base/error.h"
@@ -85,7 +85,7 @@ TEST(a_trace_is_read_to_its_verdict_past_empty_lines_gaps_and_long_unknown_field
              "1 read, 2 nodes, 5us, 7 elections");
 }
 
-/* What a full disk or a crash leaves. */
+/* A full disk or a crash leaves such a trace. */
 TEST(a_trace_that_ends_anywhere_is_read_up_to_its_last_whole_line) {
     reads_as(HEADER, "0 read, cut short:1:1: the trace ends here without a verdict[...]");
     reads_as(HEADER EVENT(5, 1), "1 read, cut short:2:1: the trace ends here without a [...]");
@@ -138,9 +138,10 @@ AFTER_EACH_TEST {
     history_close(&history);
 }
 
-/* Two events every 10 us.  Now and then a node starts; the rest are votes. */
+/* Returns the n-th event.  There are two events every 10 us: occasionally a node starts, and the
+ * rest are votes. */
 static const struct event *nth(size_t number) {
-    static struct event made; /* so its padding is zero */
+    static struct event made; /* static, so that its padding is zero */
     made.kind = number % START_EVERY == 0 ? EVENT_START : EVENT_VOTE;
     made.node = (uint8_t)(number % 3);
     made.leader = NODE_NONE;
@@ -174,7 +175,7 @@ TEST(a_cursor_includes_all_events_of_its_instant) {
     assert_int_equal(history_count_until(&history, INT64_MAX), MANY);
 }
 
-/* The cost of looking back, in events.  tests/tests.mk lets the linker wrap this call. */
+/* Counts the events folded by a seek.  tests/tests.mk makes the linker wrap this call. */
 static uint64_t folded;
 static const struct event *last_folded;
 __typeof__(state_apply_event) __real_state_event, __wrap_state_event;
@@ -208,7 +209,7 @@ TEST(a_search_does_not_read_blocks_of_routine_events) {
     const size_t from = 2 * START_EVERY, next = 3 * START_EVERY;
     fill(HISTORY_BYTES_MAX);
 
-    /* Only a search that reads the block can find this loss, which is put there secretly. */
+    /* This loss bypasses the block's index, so only a search that reads the block can find it. */
     history_view(&history, &cursor, 100);
     ((struct event *)(uintptr_t)last_folded)->kind = EVENT_SKIP;
     assert_int_equal(history_kind(history_get(&history, 99, &event)), HISTORY_LOSSES);
@@ -232,5 +233,6 @@ TEST(at_the_limit_the_oldest_events_are_discarded_and_the_rest_is_unchanged) {
     assert_int_equal(history_earliest_us(&history), event.t_us);
     assert_int_equal(history_count_until(&history, 0), oldest);
     const struct state *then = history_view(&history, &cursor, oldest)->state;
-    assert_true(then->events == oldest && then->node[0].live); /* though its start is forgotten */
+    /* Although its start event was discarded. */
+    assert_true(then->events == oldest && then->node[0].live);
 }

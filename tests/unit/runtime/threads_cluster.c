@@ -1,5 +1,5 @@
 /* threads: it runs under ThreadSanitizer, too. */
-/* The built-in election on real threads: faults, the order of events, threads and descriptors. */
+/* Tests the built-in election on real threads: faults, event order, threads and descriptors. */
 #include <fcntl.h>
 #include <signal.h>
 #include <sys/wait.h>
@@ -27,7 +27,7 @@ TEST(all_nodes_start_at_time_0_before_anything_else_happens) {
     assert_int_equal(event.t_us, 0);
 }
 
-/* A write that is on its way, and a message that is lost, are not the node's doing. */
+/* Ignores writes in flight and lost messages, which are not actions of the node. */
 static void assert_it_did_nothing(uint8_t node) {
     if (event.kind == EVENT_WRITE || event.kind == EVENT_DROP)
         return;
@@ -60,8 +60,8 @@ TEST(commands_for_a_down_node_are_traced_and_have_no_effect) {
     assert_int_equal(TOTAL(EVENT_START), 2);
 }
 
-/* On a busy machine any node may win, and may lose its lease at any moment.  Returns one that leads
- * while the clock is stopped. */
+/* Stops the clock while some node leads, and returns that node.  On a busy machine any node may
+ * win, and may lose its lease at any time. */
 static uint8_t stop_clock_under_a_leader(void) {
     for (;;) {
         RUN_UNTIL(leader() != NODE_NONE);
@@ -136,7 +136,7 @@ TEST(on_lossy_links_every_message_is_either_delivered_or_dropped) {
     assert_int_equal(TOTAL(EVENT_SEND), delivered_or_dropped());
 }
 
-/* A long pause in miniature: pipes of one page, and links that send everything twice. */
+/* Simulates a long pause with one-page pipes and links that duplicate every message. */
 TEST(the_full_pipe_of_a_paused_node_does_not_stop_the_others) {
     start_with(header_of(3, QUORUM_MAJORITY, (struct timers){ 0 }));
     for (int fd = 3; fd < 64; fd++)
@@ -153,7 +153,7 @@ TEST(the_full_pipe_of_a_paused_node_does_not_stop_the_others) {
     RUN_UNTIL(all_agree());
 }
 
-/* A thread names itself once it runs, and is listed for a moment after its end. */
+/* A thread sets its name only once it runs, and stays listed briefly after it ends. */
 static void wait_for_threads(const char *names) {
     char found[100] = "";
     for (int i = 0; i < 500 && !text_equal(found, names); i++) {
@@ -189,7 +189,7 @@ TEST(no_thread_of_the_cluster_handles_a_signal) {
     sigemptyset(&blocked);
     sigaddset(&blocked, SIGWINCH);
     pthread_sigmask(SIG_BLOCK, &blocked, &before);
-    kill(getpid(), SIGWINCH); /* only another thread could take it */
+    kill(getpid(), SIGWINCH); /* only another thread could handle it */
     run_for(20 * US_PER_MS);
     assert_int_equal(handled, 0);
     pthread_sigmask(SIG_SETMASK, &before, NULL);

@@ -1,6 +1,6 @@
 /* threads: it runs under ThreadSanitizer, too. */
-/* The core meter keeps files open from one reading to the next.  It must still see threads and
- * processes come and go, and give all descriptors back. */
+/* Tests that the CPU meter, which keeps files open between readings, still notices new and ended
+ * threads and processes, and closes all its descriptors. */
 #include <signal.h>
 #include <spawn.h>
 #include <sys/wait.h>
@@ -20,7 +20,7 @@ static size_t listed_bytes(void) {
     return buffer_bytes(&meter.threads);
 }
 
-/* A forked one would have a second thread under ThreadSanitizer. */
+/* Avoids a plain fork, whose child would have a second thread under ThreadSanitizer. */
 static pid_t start_idle_child(void) {
     char *const arguments[] = { (char[]){ "sleep" }, (char[]){ "60" }, NULL };
     pid_t child;

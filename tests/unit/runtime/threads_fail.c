@@ -1,6 +1,6 @@
 /* threads: it runs under ThreadSanitizer, too. */
-/* When the system refuses a thread, memory or a descriptor, the error is clear and nothing leaks.
- */
+/* Tests that a failure to get a thread, memory or a descriptor gives a clear error and leaks
+ * nothing. */
 #include <errno.h>
 #include <stdatomic.h>
 #include <sys/resource.h>
@@ -17,9 +17,9 @@
 
 #include "unit/threads_fixture.h"
 
-/* tests/tests.mk lets the linker wrap these calls.  The one that counts down to 0 fails. */
+/* tests/tests.mk makes the linker wrap these calls.  The call that counts down to 0 fails. */
 static atomic_int countdown;
-static atomic_bool no_thread; /* the next one fails, whatever is allocated before it */
+static atomic_bool no_thread; /* makes the next pthread_create() fail */
 
 int __real_pthread_create(pthread_t *, const pthread_attr_t *, void *(*)(void *), void *);
 void *__real_calloc(size_t, size_t), *__real_realloc(void *, size_t);
@@ -44,7 +44,8 @@ void *__wrap_realloc(void *old, size_t bytes) {
 
 static struct err_info info;
 
-/* Some calls come later, on other threads; so the last run is the one in which none was refused. */
+/* Some calls happen later on other threads, so the loop ends with the first run in which no call
+ * failed. */
 TEST(each_thread_creation_and_each_allocation_may_fail) {
     static const char *const message[ERR_COUNT] = {
         [ERR_NO_THREAD] = "cannot start the thread of [...]fewer nodes (-n)[...]",
@@ -70,7 +71,7 @@ TEST(each_thread_creation_and_each_allocation_may_fail) {
             close_cluster();
         }
         refused = atomic_exchange(&countdown, 0) <= 0;
-        if (err != ERR_NONE) { /* a refusal after the last event is harmless */
+        if (err != ERR_NONE) { /* a failure after the last event is harmless */
             assert_true(refused && message[err] != NULL);
             EXPECT_TEXT(info.text, message[err]);
         }
@@ -101,7 +102,7 @@ TEST(too_few_descriptors_are_an_error_that_names_the_limit) {
         EXPECT_TEXT(info.text, text_temp("[...]the limit is %d)[...]", most));
     }
     close_cluster();
-    assert_uint_in_range(most - open, 1, 44); /* as many as the message says */
+    assert_uint_in_range(most - open, 1, 44); /* the number in the message */
     assert_no_leak(before);
 }
 

@@ -1,6 +1,6 @@
 /* threads: it runs under ThreadSanitizer, too. */
-/* Cluster time can pause, step and change its speed, and leaves out a suspension.  First the pacer
- * alone, then a cluster on threads. */
+/* Tests that cluster time can pause, step and change speed, and that it excludes suspensions.  The
+ * pacer is tested alone first, and then with a cluster on threads. */
 #include <time.h>
 
 #include "core/base/rng.h"
@@ -20,7 +20,7 @@
 
 static struct pacer pacer;
 
-/* A real time and what is done then; the output is cluster time, or the real time to wait. */
+/* Takes a real time and an action.  Prints the cluster time, or the real time to wait. */
 static void pace(const char *line, struct text *out) {
     int64_t real_us, us = TIME_NEVER;
     assert_true(consume_duration(&line, &real_us));
@@ -208,7 +208,7 @@ TEST(ten_times_the_speed_is_never_faster_than_that) {
     assert_uint_in_range(cluster_us, US_PER_S, (sys_now_ns() - from_ns) / 100 + 10);
 }
 
-/* A thread that spins uses a whole core; these use far less than half of one. */
+/* A spinning thread uses a whole core.  These threads must use far less than half of one. */
 static void assert_no_thread_spins(void) {
     const int64_t from_ns = sys_now_ns();
     const clock_t cpu = clock();

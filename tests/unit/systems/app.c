@@ -1,6 +1,5 @@
-/* What the events of an application add up to, beside a cluster that A leads.
- *
- * The application is simulated: `load` says when its next successes come. */
+/* Tests the checks on an application that uses a cluster led by A.  The application is simulated:
+ * `struct load` determines the times of its successes. */
 #include "core/base/error.h"
 #include "core/base/macros.h"
 #include "core/checker/monitor.h"
@@ -21,9 +20,9 @@
 struct load {
     int gap_ms;        /* between two successes; 0: there are none */
     bool is_random;    /* the gaps are exponentially distributed */
-    int on_ms, off_ms; /* it works in bursts */
-    int fails_every;   /* they are requests, and each so-manyth fails */
-    bool has_worker;   /* a second process succeeds with every fifth */
+    int on_ms, off_ms; /* for work in bursts */
+    int fails_every;   /* if set, the events are requests and every n-th fails */
+    bool has_worker;   /* a second process reports every fifth success */
     const char *error;
 };
 
@@ -94,7 +93,7 @@ static void put_job(enum work_kind kind, int job) {
 }
 
 static int64_t draw_gap_us(struct load load) {
-    enum { TICKS = 32 }; /* in a mean gap; each has the same chance */
+    enum { TICKS = 32 }; /* per mean gap; each tick is equally likely */
     for (int64_t ticks = 1; load.is_random; ticks++) {
         random_state = random_state * 6364136223846793005U + 1442695040888963407U;
         if ((random_state >> 40) % TICKS == 0)
@@ -167,7 +166,7 @@ static struct verdict verdict(void) {
     return verdict_of(&monitor, monitor.state.now_us, 0);
 }
 
-/* Goes on for as long as a run would that is asked to end now. */
+/* Continues for as long as a run would after being asked to end now. */
 static int finish(struct load load) {
     for (const int64_t end_requested_us = now_us;
          now_us <= monitor_pending_until_us(&monitor, end_requested_us);)
@@ -382,7 +381,8 @@ TEST(sparse_and_bursty_applications_pass) {
         assert_int_equal(exit_after_failover(loads[i], loads[i], 15000), EXIT_PASS);
 }
 
-/* With random arrivals, any rule errs now and then.  These are its rates, for fixed seeds. */
+/* With random arrivals, any rule is occasionally wrong.  This test bounds the error rates for fixed
+ * seeds. */
 TEST(random_arrivals_seldom_decide_the_verdict) {
     enum { RUNS = 200 };
     static const int gaps_ms[] = { 100, 500, 1000 };

@@ -1,5 +1,5 @@
-/* From frames to advice: what the application's connections show in an outage of ten seconds, after
- * B has taken over from A.  D is the proxy, where there is one. */
+/* Tests the advice derived from an application's TCP frames during a ten-second outage, after B has
+ * taken over from A.  D is the proxy, if there is one. */
 #include "systems/subject/trace/app_connections.h"
 
 #include <string.h>
@@ -276,7 +276,7 @@ TEST(a_silent_proxy_is_not_the_fault_of_the_driver) {
 TEST(shutdown_sessions_is_advised_only_if_the_proxy_keeps_the_application_on_the_old_primary) {
     for (int is_saved = 0; is_saved <= 1; is_saved++) {
         begin(true);
-        open_link(D, A, PORT); /* for our own client */
+        open_link(D, A, PORT); /* for ringleader's own client */
         now_us += MS(100);
         const struct link front = open_link(APP, D, PROXY_PORT);
         const struct link back = open_link(D, is_saved ? A : B, PORT);

@@ -1,4 +1,5 @@
-/* A confirmed write is reported as lost exactly when it is, and pauses are measured correctly. */
+/* Tests that an acknowledged write is reported as lost exactly if it is lost, and that write pauses
+ * are measured correctly. */
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
@@ -36,7 +37,8 @@ static void start(uint8_t first_leader) {
     put(&sink, &(struct event){ .kind = EVENT_READY });
 }
 
-/* For so long A and B each confirm ten writes a second and keep or lose them, or refuse them. */
+/* For `ms`, A and B each get ten writes per second.  They acknowledge and keep them, acknowledge
+ * and lose them, or refuse them. */
 enum write_handling { KEEPS, LOSES, REFUSES };
 
 static void write_for(int ms, enum write_handling a, enum write_handling b) {
@@ -53,7 +55,7 @@ static void write_for(int ms, enum write_handling a, enum write_handling b) {
     }
 }
 
-/* The clients whose turn it is read back; B has only the writes before number `b_has`. */
+/* Runs the read-backs that are due.  B has only the writes before number `b_has`. */
 static void read_back(uint64_t b_has, bool succeeds) {
     const struct node_set asked = clients_next_reads(&clients, set_all(2), set_of(leader));
     for (uint8_t node = A; node <= B; node++) {
@@ -87,7 +89,7 @@ TEST(an_old_master_loses_the_writes_that_it_acknowledges_while_isolated) {
     write_for(5000, KEEPS, REFUSES);
     write_for(3000, LOSES, REFUSES);
     write_for(10000, LOSES, KEEPS);
-    EXPECT_TEXT(cost_since(0), "longest pause 0.0 s, [...]"); /* as far as anybody knows */
+    EXPECT_TEXT(cost_since(0), "longest pause 0.0 s, [...]"); /* no loss is known yet */
     for (int twice = 0; twice < 2; twice++) {
         request_read();
         read_back(NUMBERS, true);
@@ -205,7 +207,7 @@ TEST(a_pause_is_shown_while_it_lasts) {
 
 /* ---- each client on its own ---- */
 
-/* Lets one client make a write, which `node` takes; it may be NODE_NONE. */
+/* Makes one client write to `node`, which may be NODE_NONE. */
 static void write_once(uint8_t client, enum write_handling write_handling, uint8_t node) {
     stored[clients_next_write(&clients, client)] = write_handling == KEEPS;
     clients_complete_write(&clients, client, write_handling != REFUSES, node);
@@ -274,10 +276,10 @@ TEST(the_downtime_of_a_client_outlasts_the_spans_that_are_retained) {
 
 /* ---- stale reads ---- */
 
-/* What a client's reads see: all that is kept, only its own writes, or nothing, for they fail. */
+/* What a client's reads return: all durable writes, only its own writes, or an error. */
 enum read_view { SEES_DURABLE, SEES_OWN, FAILS };
 
-/* For so long both clients write and look up, each at its own node.  B keeps and sees all. */
+/* For `ms`, both clients write and read, each on its own node.  B keeps and sees all writes. */
 static void look_up_for(int ms, enum write_handling a_writes, enum read_view a_sees) {
     for (; ms > 0; ms -= WRITE_EVERY_US / US_PER_MS) {
         write_for(100, a_writes, KEEPS);
@@ -296,7 +298,7 @@ static void look_up_for(int ms, enum write_handling a_writes, enum read_view a_s
     }
 }
 
-/* Reads back, and returns the stale reads in words. */
+/* Reads the writes back, and returns a description of the stale reads. */
 static const char *stale_after_reading(void) {
     static char bytes[200];
     struct text out = text_init(bytes, sizeof bytes);
@@ -328,7 +330,7 @@ TEST(an_old_master_is_stale_although_it_has_its_own_writes) {
     look_up_for(3000, KEEPS, SEES_DURABLE);
     look_up_for(9000, LOSES, SEES_OWN);
     look_up_for(3000, KEEPS, SEES_DURABLE);
-    assert_int_equal(stale.count, 0); /* not before the writes are known to be kept */
+    assert_int_equal(stale.count, 0); /* not before the writes are known to be durable */
     EXPECT_TEXT(stale_after_reading(),
                 "30 stale reads, for up to 8.7 s (by A's client from A, at 3.3 s)");
 }
@@ -336,7 +338,7 @@ TEST(an_old_master_is_stale_although_it_has_its_own_writes) {
 TEST(an_interval_of_stale_reads_survives_read_backs_and_brief_failures_but_no_fresh_read) {
     start(B);
     look_up_for(3000, REFUSES, SEES_OWN);
-    assert_int_not_equal(clients.read_requested_us, 0); /* a miss asks for a reading by itself */
+    assert_int_not_equal(clients.read_requested_us, 0); /* a miss triggers a read-back */
     read_back(NUMBERS, true);
     look_up_for(3000, REFUSES, FAILS);
     assert_int_not_equal(stale.count, 0);

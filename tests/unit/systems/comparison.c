@@ -1,4 +1,4 @@
-/* Comparing the copies of B and C with that of the leader A, while a client writes. */
+/* Tests comparing the data of B and C with that of the leader A, while a client writes. */
 #include "systems/workload/comparison.h"
 
 #include "systems/subject/trace/events.h"
@@ -36,7 +36,7 @@ static struct node_set step(int after_ms) {
     return comparison_step(&comparison, set_all(3), leaders);
 }
 
-/* Each digit is a number in the member's copy. */
+/* Each digit is a number in the member's data. */
 static void reply(uint8_t node, const char *digits) {
     for (; *digits != '\0'; digits++)
         comparison_handle_line(&comparison, node, text_temp("%c", *digits));

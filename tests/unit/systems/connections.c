@@ -1,5 +1,5 @@
-/* Which TCP connections a reset finds, and with which sequence numbers it ends them.  That a kernel
- * takes these segments is shown in tests/systems/faults.txt. */
+/* Tests which TCP connections a reset finds, and the sequence numbers that it uses.
+ * tests/systems/faults.txt checks that a kernel accepts these segments. */
 #include "systems/network/connections.h"
 
 #include "core/base/node.h"
@@ -27,7 +27,7 @@ static void begin(void) {
     injected_text = text_init(injected, sizeof injected);
 }
 
-/* A segment between this port of C and port 80 of A.  All IP addresses are the same. */
+/* Passes a segment between this port of C and port 80 of A.  All IP addresses are the same. */
 static bool passes(uint8_t from, uint8_t port, uint8_t flags, uint8_t sequence, uint8_t expects) {
     const bool is_reply = from == SERVER;
     const uint8_t frame[FRAME_BYTES] = {

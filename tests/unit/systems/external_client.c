@@ -1,4 +1,4 @@
-/* Whom the outside client reaches, whatever is cut. */
+/* Tests which nodes the external client reaches under various cuts. */
 #include "systems/network/external_client.h"
 
 #include "core/base/node.h"
@@ -23,8 +23,8 @@ static const char *names(struct node_set set, struct short_text *out) {
     return out->data;
 }
 
-/* Carries out a command while this node leads.  Returns whom the client reaches, and whom it hears
- * if that differs. */
+/* Executes a command while `leader` leads.  Returns the nodes that the client can send to and, if
+ * different, the nodes that it receives from. */
 static const char *after(const char *line, uint8_t leader) {
     static char bytes[100];
     struct short_text to, from;

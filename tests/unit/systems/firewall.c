@@ -1,4 +1,4 @@
-/* Which frames the rules of `block` drop. */
+/* Tests which frames the rules of `block` drop. */
 #include "systems/network/firewall.h"
 
 #include "core/base/text.h"
@@ -129,7 +129,7 @@ TEST(later_fragments_get_the_verdict_of_the_first) {
     submit("heal");
     submit("block A port 5405");
     assert_true(drops(A, B, first) && drops(A, B, rest));
-    assert_true(!drops(A, B, other)); /* its data only look like the port */
+    assert_true(!drops(A, B, other)); /* its payload only looks like the port */
 
     first.destination = 53;
     assert_true(!drops(A, B, first) && !drops(A, B, rest));

@@ -1,4 +1,5 @@
-/* When the leader of a cluster that starts has lasted, and how long a run is patient. */
+/* Tests when the first leader of a starting cluster counts as stable, and the wait timeout of a
+ * run. */
 #include "systems/node/first_leader.h"
 #include "systems/subject/subjects.h"
 
@@ -30,8 +31,8 @@ TEST(a_leader_in_a_new_term_must_last_twice_as_long_as_the_one_before) {
     assert_false(first_leader_is_flapping(&first));
 }
 
-/* Returns the patience of a real system with this failover time and --set patience, all in seconds.
- */
+/* Returns the wait timeout of a real system with this failover time and --set wait-timeout, all in
+ * seconds. */
 static int64_t wait_timeout_s(int64_t failover_s, int64_t specified_s) {
     static struct trace_header header = { .subject = &subject_system };
     header.elect.timers.vote_timeout_us = failover_s * US_PER_S;

@@ -1,4 +1,4 @@
-/* The final check of a cluster that A leads.  P is 1 s, so its deadline is 34 s. */
+/* Tests the final health check of a cluster that A leads.  P is 1 s, so the deadline is 34 s. */
 #include "systems/subject/trace/health.h"
 
 #include "core/base/error.h"
@@ -54,7 +54,7 @@ static void compare(uint8_t node, uint32_t missing) {
     monitor_event(&monitor, &event);
 }
 
-/* A's client is served for so long. */
+/* Serves A's client for length_ms. */
 static void serve(int length_ms) {
     static const enum system_event_kind kinds[] = { SYSTEM_EVENT_ACKNOWLEDGED,
                                                     SYSTEM_EVENT_SERVED };

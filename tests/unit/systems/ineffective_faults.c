@@ -1,4 +1,4 @@
-/* A fault is called idle exactly if no impact can be its own. */
+/* Tests that a fault is reported as ineffective exactly if no impact can be attributed to it. */
 #include "core/trace/state_fold.h"
 #include "systems/subject/checker/ineffective_faults.h"
 #include "systems/subject/subjects.h"
@@ -18,7 +18,7 @@ static void fold(const struct event *event) {
     state_apply_event(&cluster, event);
 }
 
-/* Beside the lines of the rig: `idle`, and `impact NODE NAME`. */
+/* Accepts the lines of trace_fixture.h, `idle`, and `impact NODE NAME`. */
 static void step(const char *line, struct text *out) {
     line = consume_time(line);
     if (text_equal(line, "idle")) {

@@ -1,10 +1,10 @@
-/* Which jobs of a service are repeated or skipped, and which of that fails.
+/* Tests the detection of repeated and skipped jobs of a service, and which of them fail a run.
  *
- * A, B and C are copies, and D is their store.  A job is due every second, and there are 12 s to
- * catch one up.  Each line begins with its time, and is one of:
+ * A, B and C are instances, and D is their store.  A job is due every second, and may be caught up
+ * within 12 s.  Each line begins with its time, followed by one of:
  *
- *     A works|begins|ends JOB [LOCK]    a line; the job `-` is none
- *     A runs JOB COUNT                  so many jobs with rising numbers, one in each second
+ *     A works|begins|ends JOB [LOCK]    an output line; the job `-` means none
+ *     A runs JOB COUNT                  COUNT jobs with rising numbers, one per second
  *     A kill|shutdown|revive|pause|resume|isolate|clock
  *     count, reason, cost, leader, open
  */
@@ -34,7 +34,7 @@ static void put_event(int64_t t_us, enum event_kind kind, uint8_t node) {
     monitor_event(&monitor, &event);
 }
 
-/* A service is only ready once one of its copies leads. */
+/* A service is ready only once one of its instances leads. */
 static void lead_from_start(uint8_t node) {
     struct event event;
     make_event(&event, 0, EVENT_ROLE, node);
@@ -291,7 +291,8 @@ TEST(names_that_are_times_may_stay_late) {
                     "45600 count => PASS, no repeated job, no skipped job\n");
 }
 
-/* Returns how many of 120 jobs count as skipped, if each is up to so late and one is left out. */
+/* Returns how many of 120 jobs count as skipped, if each is up to jitter_ms late and one is
+ * omitted. */
 static int64_t skipped_with_jitter(struct rng *rng, int64_t period_us, uint32_t jitter_ms,
                                    int left_out) {
     begin_service(0);
@@ -362,9 +363,10 @@ TEST(more_jobs_than_periods_are_reported) {
     }
 }
 
-/* ---- excuses ---- */
+/* ---- exemptions ---- */
 
-/* Does the run pass if this happens while A holds the schedule, and three jobs are missing then? */
+/* Returns true if the run passes when this fault occurs while A runs the schedule, and three jobs
+ * are then missing. */
 static bool is_exempt(uint8_t node, const char *verb) {
     begin_service(0);
     run_jobs(MS(1000), A, 1, 5);

@@ -1,4 +1,4 @@
-/* Which lines of three nodes' logs a run quotes. */
+/* Tests which lines from the logs of three nodes a run quotes. */
 #include "systems/subject/trace/log_quotes.h"
 
 #include "core/base/error.h"
@@ -85,7 +85,7 @@ static void exits(uint8_t node, const char *error) {
     fold(&event);
 }
 
-/* It ends at 0 s. */
+/* The startup ends at 0 s. */
 static void start(void) {
     const struct trace_header header = { .subject = &subject_system,
                                          .engine = ENGINE_THREADS,

@@ -1,4 +1,4 @@
-/* The named groups of --works, --begins and --ends. */
+/* Tests the named groups of --works, --begins and --ends. */
 #include "systems/workload/patterns.h"
 
 #include "unit/test.h"

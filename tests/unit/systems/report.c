@@ -1,4 +1,4 @@
-/* What a real system adds to the report of a run. */
+/* Tests the parts that a real system adds to the report of a run. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

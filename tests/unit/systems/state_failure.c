@@ -1,11 +1,11 @@
-/* A `state` command that is broken is told from one whose server is not up yet. */
+/* Tests that a broken `state` command is distinguished from a server that is not up yet. */
 #include "systems/node/state_failure.h"
 
 #include "core/base/text.h"
 
 #include "unit/test.h"
 
-/* Returns what is known after so many failures, as a member tells them. */
+/* Returns the state after a member has reported this failure `times` times. */
 static struct state_failure after(int times, const char *how) {
     struct state_failure failure = { .count = 0 };
     for (int i = 0; i < times; i++) {

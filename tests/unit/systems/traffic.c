@@ -1,4 +1,4 @@
-/* Packets are named by their headers, and sampled. */
+/* Tests the naming of packets by their headers, and packet sampling. */
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "systems/network/traffic.h"

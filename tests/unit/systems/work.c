@@ -1,13 +1,13 @@
-/* What the lines of a service add up to: its numbers, its violations and its story.
+/* Tests the metrics, violations and incident summary derived from the output lines of a service.
  *
- * A, B and C are copies, and D is their store; the run is ready at 3000.  Lines may come in any
- * order, and are played by their times when one asks:
+ * A, B and C are instances, and D is their store.  The run is ready at 3000.  Lines may come in any
+ * order; a query replays them in time order:
  *
- *     A works 0..5000/100 [LOCK]    a line every 100 ms; `A works 9000` is one
+ *     A works 0..5000/100 [LOCK]    a line every 100 ms; `A works 9000` is a single line
  *     A begins T [LOCK]             ends, exits, pauses, resumes, stops, starts, waits, answered
  *     A works 9000 =7 [LOCK]        with the fencing token 7
- *     A faults T, A heals T         a fault or a repair that does nothing else; D wipes T
- *     cost T, overlap T, workers T, violations T, story T      as of that time
+ *     A faults T, A heals T         a fault or a repair without other effects; D wipes T
+ *     cost T, overlap T, workers T, violations T, story T      queries as of time T
  */
 #include "core/base/macros.h"
 #include "core/base/rng.h"
@@ -380,7 +380,7 @@ TEST(the_idle_time_follows_the_work_rate_before_the_run_is_ready) {
 
 TEST(a_work_rate_is_known_only_after_its_longest_silence_has_ended) {
     begin_service(false, 0);
-    count--; /* it is not ready */
+    count--; /* drop the ready event */
     SCRIPT(service, "A works 0..50/10\nA works 5000..5050/10\nA works 10000..10050/10\n");
     FOR_EACH (ms, "50", "2500", "5050", "9000") {
         replay_until(MS(atol(ms)));
@@ -415,7 +415,7 @@ TEST(an_outage_beyond_the_limit_is_dated_from_the_last_work) {
                     "3.00 s from 5.000 s on: no copy worked\n");
 }
 
-/* ---- belief ---- */
+/* ---- believed leadership ---- */
 
 TEST(a_belief_lasts_from_its_beginning_to_its_end_even_in_silence) {
     begin_service(true, 0);
@@ -628,10 +628,10 @@ TEST(fencing_is_not_advised_if_there_is_a_token_or_different_jobs_may_have_met) 
     assert_false(needs_fencing());
 }
 
-/* ---- against a second reading ---- */
+/* ---- comparison with a reference computation ---- */
 
-/* Copies work in random stretches, with a line every 100 ms and long breaks, so that the truth is
- * known for each millisecond. */
+/* The instances work in random intervals with long breaks, printing a line every 100 ms, so that
+ * the true state is known for each millisecond. */
 TEST(the_metrics_match_the_true_work_intervals) {
     enum { END_MS = 40000 };
     for (uint64_t seed = 1; seed <= 60; seed++) {
@@ -663,7 +663,7 @@ TEST(the_metrics_match_the_true_work_intervals) {
 
         replay_until(MS(END_MS));
         const struct summary summary = summary_of(&monitor.state, MS(END_MS));
-        /* Where a third copy takes the place of another, a part of one gap can be missed. */
+        /* When a third instance replaces another, part of one gap can be missed. */
         assert_uint_in_range(summary.split_brain_us,
                              time_max(split_us - (has_three ? MS(300) : 0), 0), split_us);
         assert_int_equal(summary.downtime_us, down_us);
@@ -672,9 +672,9 @@ TEST(the_metrics_match_the_true_work_intervals) {
     }
 }
 
-/* ---- one's own election, in which D is a fourth node ---- */
+/* ---- a service with its own election, in which D is a fourth node ---- */
 
-/* The fault, if there is one, strikes at 4000. */
+/* The optional fault is injected at 4000. */
 static void begin_election(bool is_belief, const char *fault) {
     begin_service(is_belief, MS(1000));
     header.subject = &subject_system;

@@ -1,5 +1,5 @@
-/* What was done in the dashboard is saved as a scenario that expects the same outcome; `z` undoes
- * faults one by one; a breakpoint stops where `expect` and `wait` come true. */
+/* Tests that dashboard actions are saved as a scenario that expects the same outcome, that `z`
+ * undoes faults one by one, and that a breakpoint stops where `expect` and `wait` become true. */
 #include "core/base/error.h"
 #include "core/base/macros.h"
 #include "core/base/node.h"
@@ -27,7 +27,7 @@
 
 #include "unit/tui_fixture.h"
 
-/* The scenario as it would be saved now; it lasts until the next call. */
+/* Returns the scenario as it would be saved now, valid until the next call. */
 static const char *written(void) {
     static char *text;
     size_t length = 0;
@@ -47,7 +47,7 @@ static const struct scenario *parsed(void) {
     return &scenario;
 }
 
-/* Gives a command or lets time pass.  The output is the last line of the scenario. */
+/* Submits a command or advances time.  Prints the last line of the scenario. */
 static void act(const char *line, struct text *out) {
     int64_t us;
     if (consume_duration(&line, &us))
@@ -86,7 +86,7 @@ TEST(an_outcome_that_is_not_guaranteed_is_only_a_comment) {
     open_ring("nodes 2\nquorum none");
     type(":partition A | B\n");
     EXPECT_TEXT(written(), "[...]\n# not guaranteed in this run: +0s expect agreement in A [...]");
-    advance(3 * US_PER_S); /* now A leads, so no election is left that could go otherwise */
+    advance(3 * US_PER_S); /* A now leads, so no nondeterministic election is pending */
     EXPECT_TEXT(written(), "[...]\n+0s expect agreement in A within [...]");
 }
 
@@ -128,7 +128,7 @@ static int exit_of(const struct scenario *scenario, enum quorum_policy policy) {
     return again.monitor.verdict.exit;
 }
 
-/* Commands at random moments, some in the middle of an election. */
+/* Submits commands at random times, some during an election. */
 static void act_at_random(struct rng *chance) {
     static const char *const commands[] = {
         ":kill leader\n", ":pause leader\n", ":isolate leader\n",        ":kill C\n",
@@ -138,7 +138,7 @@ static void act_at_random(struct rng *chance) {
     for (uint32_t left = 1 + rng_below(chance, 4); left > 0; left--) {
         advance(rng_below(chance, 2) == 0 ? rng_below(chance, 2000) * US_PER_MS : 5 * US_PER_S);
         type(commands[rng_below(chance, COUNT_OF(commands))]);
-        press(CODE_ESC); /* it may have been refused */
+        press(CODE_ESC); /* the command may have been rejected */
     }
     advance(rng_below(chance, 6000) * US_PER_MS);
 }
@@ -181,7 +181,7 @@ static void decide(const char *line, struct text *out) {
     text_add_n(out, at, strcspn(at, "\n"));
 }
 
-/* `stable` is about what comes after it, which may have been changed since. */
+/* `stable` refers to the following period, which later commands may have changed. */
 TEST(an_expectation_from_the_prompt_is_saved_where_it_was_decided) {
     SCRIPT(decide, "met: expect leader B within 5s => 3s expect leader B within 5s\n"
                    "expect leader B within 5s      => # not met: 3s expect leader B within 5s\n"
@@ -213,7 +213,7 @@ static void undo_all(const char *keys, struct text *out) {
     EXPECT_TEXT(d.status_message, "nothing to undo[...]");
     const struct state *ring = dashboard_present(&d)->state;
     assert_true(set_equal(state_running(ring), set_all(5)) && !cuts_any(&ring->cuts));
-    SCRIPT(act, "0 => +0s expect agreement within [...]"); /* so links and clocks are sound */
+    SCRIPT(act, "0 => +0s expect agreement within [...]"); /* so links and clocks are healthy */
 }
 
 TEST(z_undoes_the_last_fault_that_is_still_in_effect) {
@@ -266,7 +266,7 @@ static void all_stop_together(const char *settings, const char *keys, const char
     if (can_be_expected)
         assert_expectation_met_at(true_us);
 
-    playback_seek(&d, from_us); /* the past is played in steps of a millisecond */
+    playback_seek(&d, from_us); /* playback advances in steps of one millisecond */
     type(text_temp(":until %s\n ", condition));
     for (int i = 0; i < 3000 && d.breakpoint.is_armed; i++)
         advance(0);

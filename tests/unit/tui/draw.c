@@ -1,5 +1,5 @@
-/* The grid of cells and what is drawn into it: text, figures, bars, strips; then what a recording
- * and a picture get, and the colours. */
+/* Tests the cell grid, the drawing of text, numbers, bars and strips, recordings, screenshots and
+ * colours. */
 #include <locale.h>
 #include <math.h>
 
@@ -30,7 +30,7 @@ static int put(int row, int col, const char *text) {
     return cells_text(&cells, whole, row, col, STYLE_PLAIN, text);
 }
 
-/* The rows, each ended by a newline, without the empty ones at the bottom. */
+/* Returns the rows, each ending in a newline, without trailing empty rows. */
 static const char *screen(void) {
     static char bytes[1000];
     struct text out = text_init(bytes, sizeof bytes);
@@ -142,7 +142,7 @@ TEST(every_glyph_has_an_ascii_form_that_cannot_be_mistaken) {
     assert_true(!strchr("?!*%+^oX=", candidacy) && !strchr("?!*%+^oX=", heartbeat));
 }
 
-/* ---- figures, bars and strips ---- */
+/* ---- numbers, bars and strips ---- */
 
 static void duration(const char *line, struct text *out) {
     text_add(out,
@@ -226,9 +226,9 @@ TEST(a_narrow_strip_drops_its_least_important_items_whole) {
                      "4  =>\n");
 }
 
-/* ---- recordings and pictures ---- */
+/* ---- recordings and screenshots ---- */
 
-/* What the cells add to a recording as its next frame. */
+/* Returns the next frame that the cells add to a recording. */
 static const char *next_frame(void) {
     static struct asciicast cast;
     static char bytes[1000];
@@ -334,7 +334,7 @@ static double lab_curve(double t) {
     return t > 0.008856 ? cbrt(t) : 7.787 * t + 16.0 / 116;
 }
 
-/* CIE L*a*b*, as this kind of colour vision sees it. */
+/* Converts to CIE L*a*b*, as seen with this type of colour vision. */
 static void lab_of(uint32_t rgb, int vision, double out[3]) {
     double l[3], s[3];
     linear_of(rgb, l);
@@ -351,7 +351,7 @@ static void lab_of(uint32_t rgb, int vision, double out[3]) {
     out[2] = 200 * (y - z);
 }
 
-/* The CIE 1976 difference for the colour vision to which it is smallest. */
+/* Returns the smallest CIE 1976 colour difference over all types of colour vision. */
 static double distance(uint32_t a, uint32_t b) {
     double least = 1e9;
     for (int vision = 0; vision < VISION_TYPES; vision++) {
@@ -392,7 +392,8 @@ TEST(the_colour_blind_themes_keep_the_roles_apart_for_every_colour_vision) {
 
 TEST(the_measure_of_distance_finds_colours_that_look_the_same) {
     assert_true(distance(0x000000, 0xffffff) > 99 && distance(0x808080, 0x808080) < 0.001);
-    /* gold and red on white look the same without green cones; hence the other themes */
+    /* Gold and red on white look the same with deuteranopia, which is why the other themes
+     * exist. */
     assert_true(
         distance(foreground(THEME_LIGHT, STYLE_LEADER), foreground(THEME_LIGHT, STYLE_BAD)) < 5);
 }
@@ -400,7 +401,7 @@ TEST(the_measure_of_distance_finds_colours_that_look_the_same) {
 TEST(in_the_contrast_theme_every_word_has_a_contrast_of_seven) {
     for (enum style style = 0; style < STYLE_COUNT; style++) {
         if (style == STYLE_BAR_EMPTY || style == STYLE_FRAME)
-            continue; /* no words */
+            continue; /* never used for text */
         assert_true(
             contrast(foreground(THEME_CONTRAST, style), background(THEME_CONTRAST, style)) >= 7);
     }

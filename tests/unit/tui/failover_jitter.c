@@ -1,6 +1,6 @@
 /* deep: ten times as many failovers. */
-/* With the dashboard's timers, killing the leader causes one election round the ring, even if each
- * hop takes up to half as long again as it should. */
+/* Tests that with the dashboard's timers, killing the leader causes a single election around the
+ * ring, even if each hop takes up to 50% longer than nominal. */
 #include "core/base/node.h"
 #include "core/base/rng.h"
 #include "core/election/config.h"

@@ -1,5 +1,5 @@
-/* Every key does something on each of its pages and is in the help; a script of keys with a mistake
- * is refused. */
+/* Tests that every key has an effect on each of its pages and appears in the help, and that invalid
+ * key scripts are rejected. */
 #include "core/base/macros.h"
 #include "core/base/reader.h"
 #include "core/base/text.h"
@@ -44,7 +44,7 @@ static const struct page_setup {
 };
 enum { PAGE_SETUPS = COUNT_OF(page_setups) };
 
-/* The keys of a page, except those that quit or write a file. */
+/* Collects the keys of a page, except those that quit or write a file. */
 static int codes_of(const struct page *page, int out[4 * KEY_CODES_MAX]) {
     const struct key *keys[KEYS_MAX];
     int count = 0;
@@ -68,7 +68,7 @@ TEST(esc_leaves_every_page_and_f10_quits_there) {
         assert_ptr_equal(page_on_top(&d), page_setup->page);
         assert_true(keymap_find(&d, CODE_F10)->press == key_quit);
         for (int code = ' '; page_setup->page->kind == PAGE_INPUT && code <= '~'; code++)
-            assert_null(keymap_find(&d, code)); /* it is text there */
+            assert_null(keymap_find(&d, code)); /* the key is text input on this page */
         press(CODE_ESC);
         assert_true(page_on_top(&d) != page_setup->page || page_setup->page == &main_page);
     }

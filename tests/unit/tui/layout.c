@@ -1,5 +1,5 @@
 /* deep: more random cases. */
-/* Where the parts of the screen, the panels and the links are, for every size and every ring. */
+/* Tests the positions of screen areas, panels and links, for every terminal size and ring size. */
 #include "core/base/macros.h"
 #include "core/base/node.h"
 #include "core/base/text.h"
@@ -29,7 +29,7 @@ TEST(every_row_belongs_to_exactly_one_part) {
                     row += all[i].rows;
                 }
                 assert_int_equal(row, rows);
-                assert_true(l.body.rows >= nodes); /* at least a line for each */
+                assert_true(l.body.rows >= nodes); /* at least one line per node */
             }
         }
     }
@@ -50,7 +50,7 @@ TEST(three_rows_more_than_nodes_and_thirty_columns_are_enough) {
 
 static struct ring_layout ring_layout;
 
-/* As the main page asks for it, on a terminal of this size. */
+/* Computes the layout as the main page does, for a terminal of this size. */
 static void compute(uint8_t nodes, int cols, int rows) {
     ring_layout_compute(nodes, PANEL_LINES_SHOWN, cols - 2, rows - 5, &ring_layout);
 }
@@ -67,7 +67,8 @@ static bool has(struct rect rect, struct ring_layout_cell cell) {
            cell.col < rect.col + rect.cols;
 }
 
-/* "COLUMNS ROWS": for 2 to 10 nodes the size of a panel and the gap, wherever they change. */
+/* Takes "COLUMNS ROWS".  Prints the panel size and the gap for 2 to 10 nodes, wherever they
+ * change. */
 static void panels_on(const char *line, struct text *out) {
     const int cols = (int)consume_number(&line), rows = (int)consume_number(&line);
     struct short_text last = { "" };

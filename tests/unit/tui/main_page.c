@@ -1,4 +1,4 @@
-/* What the main page must show at a glance: the state of each node, outages, and the main keys. */
+/* Tests that the main page shows the state of each node, outages and the main keys. */
 #include "core/base/macros.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
@@ -8,7 +8,8 @@
 
 #include "unit/tui_fixture.h"
 
-/* The style of the cell at which the text first begins, or STYLE_COUNT if it is not shown. */
+/* Returns the style of the first cell of `text` on the screen, or STYLE_COUNT if it is not
+ * shown. */
 static enum style style_of(const char *text) {
     draw_at(d.rows, d.cols);
     for (int row = 0; row < d.rows; row++) {

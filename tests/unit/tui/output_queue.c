@@ -1,4 +1,4 @@
-/* The queue between curses and the terminal, with a pipe for a terminal. */
+/* Tests the queue between curses and the terminal, with a pipe as the terminal. */
 #include <fcntl.h>
 #include <unistd.h>
 
@@ -20,7 +20,7 @@ TEST(a_frame_of_any_size_arrives_whole_and_in_order) {
     assert_int_equal(fcntl(terminal[1], F_SETFL, O_NONBLOCK), 0);
     assert_int_equal(output_queue_open(&info), ERR_NONE);
 
-    for (int round = 0; round < 2; round++) { /* the second finds a queue that has started over */
+    for (int round = 0; round < 2; round++) { /* the second round reuses the drained queue */
         output_queue_add(frame);
         for (size_t length = 0; length < sizeof frame - 1;) {
             output_queue_send(terminal[1]);

@@ -1,6 +1,6 @@
 /* deep: more random cases. */
-/* The automatic speed shows every election slowly, from the candidacy to the last vote, and is
- * never slow for no reason. */
+/* Tests that the automatic speed slows down for every election, from the first campaign to the last
+ * vote, and never without a reason. */
 #include "core/base/macros.h"
 #include "core/base/node.h"
 #include "core/base/rng.h"
@@ -38,7 +38,7 @@ static void record(struct event_sink *self, const struct event *event) {
 }
 static struct event_sink sink = { record };
 
-/* With the timers of the dashboard. */
+/* Starts a ring with the dashboard's timers. */
 static void start(uint8_t nodes, enum quorum_policy policy) {
     static const uint8_t order[NODES_MAX] = { 0, 1, 2, 3, 4, 5, 6, 7, 8, 9 };
     struct elect_config config = { .policy = policy };
@@ -75,7 +75,7 @@ static struct pace pace_at(int64_t now_us) {
 
 /* ---- whole runs ---- */
 
-/* Does a current candidate go on to win this candidacy, with no command in between? */
+/* Returns true if a current candidate goes on to win this election, with no command in between. */
 static bool is_election(int at) {
     for (uint8_t node = 0; node < cluster_state.elect.nodes; node++) {
         const struct state_node *n = &cluster_state.node[node];
@@ -98,7 +98,7 @@ static bool is_election(int at) {
     return false;
 }
 
-/* Is the token that has just elected a leader still collecting votes? */
+/* Returns true if the token that has just elected a leader is still collecting votes. */
 static bool more_votes_come(int64_t now_us) {
     for (int i = 0; i < cluster_state.in_flight_count; i++) {
         const struct state_message *flight = &cluster_state.in_flight[i];
@@ -110,7 +110,7 @@ static bool more_votes_come(int64_t now_us) {
     return false;
 }
 
-/* Replays the run, instant by instant.  From rest_us on nothing is worth watching. */
+/* Replays the run, instant by instant.  The ring is idle from rest_us on. */
 static void check_pace(const char *commands, int64_t rest_us) {
     bool campaigns = false, disturbed = false;
     struct pace pace = pace_at(0);
@@ -141,7 +141,7 @@ static void check_pace(const char *commands, int64_t rest_us) {
     }
 }
 
-/* Each command is given when the ring has settled. */
+/* Submits each command once the ring has settled. */
 static void run_commands(uint8_t nodes, enum quorum_policy policy, const char *commands) {
     start(nodes, policy);
     const int64_t settle_us = timers_partial_partition_recovery_us(&cluster_state.elect.timers);
@@ -193,9 +193,9 @@ TEST(elections_are_also_slow_with_random_faults_in_the_middle) {
     }
 }
 
-/* ---- single moments ---- */
+/* ---- single instants ---- */
 
-/* "TIME COMMAND": the output is the speed then, and what B is. */
+/* Takes "TIME COMMAND".  Prints the speed at that time, and the role of B. */
 static void at(const char *line, struct text *out) {
     int64_t now_us;
     assert_true(consume_duration(&line, &now_us));

@@ -1,5 +1,5 @@
-/* Looking back: the playhead and the space-time diagram show what the
- * events say, however one got there. */
+/* Tests that the playhead and the space-time diagram match the events, regardless of how a position
+ * was reached. */
 #include "core/base/calendar.h"
 #include "core/base/macros.h"
 #include "core/base/node.h"
@@ -41,9 +41,9 @@ static void add(struct event next) {
     playhead_add(&playhead, &next);
 }
 
-/* "10ms A leads", "2ms A send 7 B", "2ms B drop 7 A partition", "20ms kill A", "9ms violation
- * election-safety". A message has its id and the other node; `is_ack` makes it a hop
- * acknowledgement. */
+/* Adds an event such as "10ms A leads", "2ms A send 7 B", "2ms B drop 7 A partition", "20ms kill A"
+ * or "9ms violation election-safety".  A message has its id and the other node, and `is_ack` makes
+ * it a hop acknowledgement. */
 static void put_event(const char *line) {
     struct event next = { .leader = NODE_NONE, .term = 1, .message = MESSAGE_HEARTBEAT };
     assert_true(consume_duration(&line, &next.t_us));
@@ -83,7 +83,7 @@ static void put_event(const char *line) {
     add(next);
 }
 
-/* Three nodes start, and then these events happen, separated by commas. */
+/* Records the start of three nodes, followed by these comma-separated events. */
 static void record(const char *events) {
     const struct timers expected = { .hop_us = MS, .drift_ppm = DRIFT_PPM_DEFAULT };
     playhead_close(&playhead);
@@ -110,7 +110,7 @@ static void add_event(size_t number, struct text *out) {
 
 /* ---- the playhead ---- */
 
-/* Against a view that is folded afresh. */
+/* Compares with a view that is folded from scratch. */
 static void assert_view_is_correct(void) {
     static struct state ring;
     static struct view fresh;
@@ -132,7 +132,7 @@ static void assert_view_is_correct(void) {
     }
 }
 
-/* The output is where the playhead is then, and the last event before it. */
+/* Prints the playhead's new position, and the last event before it. */
 static void move(const char *line, struct text *out) {
     int64_t from_us, to_us;
     if (consume(&line, "before the violation"))
@@ -177,7 +177,7 @@ TEST(the_playhead_goes_to_the_step_before_a_violation) {
     SCRIPT(move, "before the violation => 0s after C start");
 }
 
-/* As in a path that the model checker has found. */
+/* Counterexamples of the model checker have such steps. */
 TEST(steps_are_distinguished_even_if_all_have_the_same_time) {
     record("10ms A leads, "
            "10ms C deliver 1 B, 10ms C send 2 B is_ack, 10ms B deliver 2 C is_ack, 10ms C vote, "
@@ -221,7 +221,7 @@ static void add_arrow(const struct arrow *arrow, struct text *out) {
         text_addf(out, " %s", drop_table[arrow->reason].name);
 }
 
-/* "FROM TO at NOW": a window with a row for each millisecond. */
+/* Parses "FROM TO at NOW" into a window with one row per millisecond. */
 static void set_window(const char **line) {
     static struct history_cursor cache;
     int64_t bottom_us = 0;
@@ -232,7 +232,7 @@ static void set_window(const char **line) {
     diagram_fill(&diagram, history, history_count_until(history, diagram.now_us), &cache);
 }
 
-/* Those in a window, or of those in the last one what event number N is about. */
+/* Prints the arrows in a window, or the arrow of event number N in the last window. */
 static void arrows(const char *line, struct text *out) {
     if (consume(&line, "pick")) {
         history_get(history, (size_t)consume_number(&line), &event);
@@ -274,7 +274,8 @@ TEST(a_message_in_flight_ends_in_the_future_even_if_the_history_has_its_arrival)
                    "0 10ms at 5ms    => 1ms due 5[...]us\n");
 }
 
-/* A row a letter: f follower, p follower with a valid vote, L leader, l lapsed, x down. */
+/* Prints one letter per row: f follower, p follower with a valid vote, L leader, l expired leader,
+ * x down. */
 static void lanes(const char *line, struct text *out) {
     static const char letters[STATUS_COUNT] = { [STATUS_FOLLOWER] = 'f',
                                                 [STATUS_LEADER] = 'L',

@@ -1,5 +1,5 @@
-/* Whatever keys are pressed and whatever the size, the screen is intact and what it shows can be
- * clicked.  Then: its log of events, and two worlds side by side. */
+/* Tests that the screen stays intact and clickable for any keys and any size.  Also tests the event
+ * log and the comparison view. */
 #include "core/base/macros.h"
 #include "core/base/node.h"
 #include "core/base/rng.h"
@@ -39,7 +39,7 @@ static int below(int bound) {
     return (int)rng_below(&chance, (uint32_t)bound);
 }
 
-/* A code of the page on top, but none that quits or writes a file. */
+/* Returns a random key of the top page, except those that quit or write a file. */
 static int any_code(void) {
     const struct key *keys[KEYS_MAX];
     int codes[KEY_CODES_MAX];
@@ -50,7 +50,7 @@ static int any_code(void) {
     return quits_or_writes || count == 0 ? 'x' : codes[below(count)];
 }
 
-/* Every cell can be drawn; in ASCII it is ASCII. */
+/* Checks that every cell can be drawn, and is ASCII in ASCII mode. */
 static void assert_drawable(void) {
     for (int row = 0; row < d.cells->rows; row++) {
         for (int col = 0; col < d.cells->cols; col++) {
@@ -107,9 +107,9 @@ TEST(any_keys_at_any_size_leave_the_screen_intact) {
         assert_true((seen >> p & 1) != 0 || dashboard_pages.pages[p] == &output_page);
 }
 
-/* ---- what is drawn where ------------------------------------------------------------------- */
+/* ---- layout ---- */
 
-/* Where the panels are on a screen of this size. */
+/* Returns the panel layout for the current screen size. */
 static struct ring_layout *ring_layout_now(void) {
     static struct ring_layout stage;
     static struct scene scene;
@@ -153,7 +153,8 @@ static bool is_whole(struct rect panel) {
            last[panel.cols - 1].rune == U'╯';
 }
 
-/* "♥ A ●●○": the votes have their sign and name before them, and no other label. */
+/* Returns true if the votes are preceded by their sign and name and no other label, as in "♥ A
+ * ●●○". */
 static bool has_its_sign(const struct cell *votes) {
     while (votes[-1].rune == U'●' || votes[-1].rune == U'○')
         votes--;
@@ -162,7 +163,7 @@ static bool has_its_sign(const struct cell *votes) {
            votes[-3].rune == ' ' && (sign == U'◉' || sign == U'♥' || sign == U'✗');
 }
 
-/* Signs of tokens between the panels. */
+/* Counts the token signs between the panels. */
 static int count_tokens(void) {
     int count = 0;
     for (int row = 2; row < d.rows - 3; row++) {
@@ -182,7 +183,7 @@ static int count_tokens(void) {
     return count;
 }
 
-/* Through elections, cuts and pauses, on every size. */
+/* Covers elections, cuts and pauses, at every size. */
 TEST(tokens_travel_between_the_panels_and_never_over_one) {
     static const char *const faults[] = {
         "",        ":kill A\n",  ":revive A\n", ":partition A B | C\n",
@@ -242,7 +243,7 @@ TEST(selecting_another_node_moves_nothing_but_the_highlight) {
     }
 }
 
-/* Its description takes rows from the diagram, but never the row that it is in. */
+/* The event's description takes rows from the diagram, but never the event's own row. */
 TEST(the_event_that_is_picked_stays_visible) {
     int picked = 0;
     open_with_leader("");
@@ -293,7 +294,7 @@ TEST(a_newcomer_sees_what_to_try_from_the_start_until_a_key_is_pressed) {
     }
 }
 
-/* The text of a panel, row after row; it lasts until the next call. */
+/* Returns the text of a panel, row by row, valid until the next call. */
 static const char *text_of(struct rect panel) {
     static char bytes[4000];
     struct text out = text_init(bytes, sizeof bytes);
@@ -342,9 +343,10 @@ TEST(five_nodes_show_the_sentences_of_the_exercise_on_the_smallest_usual_termina
     EXPECT_ON_SCREEN("heartbeat 0.[...] s ago");
 }
 
-/* ---- the log of events ---- */
+/* ---- the event log ---- */
 
-/* The kinds of its lines, oldest first; a * marks one that stands for several events. */
+/* Returns the kinds of the log's lines, oldest first.  A * marks a line that stands for several
+ * events. */
 static const char *logged(void) {
     static char bytes[8000];
     struct text out = text_init(bytes, sizeof bytes);
@@ -432,9 +434,9 @@ TEST(after_a_day_the_times_in_the_log_are_not_cut) {
     EXPECT_ON_SCREEN("23:59:32 ");
 }
 
-/* ---- two worlds ---- */
+/* ---- comparison view ---- */
 
-/* Brought up to date, as before each frame. */
+/* Returns the comparison cluster's view, updated as before each frame. */
 static const struct view *second(void) {
     while (!ingest_comparison(&d))
         continue;
@@ -497,7 +499,7 @@ TEST(a_fault_submitted_in_playback_affects_the_present_of_both_clusters) {
     assert_false(second()->state->node[2].live);
 }
 
-/* A moment of the second story would lead to an unrelated one of the first. */
+/* A time in the second cluster's incident would be an unrelated time in the first cluster. */
 TEST(only_the_incident_of_the_first_cluster_is_clickable) {
     int steps[2] = { 0, 0 };
     open_with_leader("");

@@ -1,4 +1,4 @@
-/* The dashboard shows a subject of which it knows only the table. */
+/* Tests the dashboard with a subject that is defined only by its `struct subject`. */
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/trace/subject.h"
@@ -10,7 +10,7 @@
 
 #include "unit/tui_fixture.h"
 
-/* Opens the built-in election under another name, and with this part. */
+/* Opens the built-in election under another name, with these dashboard hooks. */
 static void open_toy(const struct subject_tui *tui) {
     static struct subject toy;
     static const struct subject *const subjects[] = { &toy, NULL };

@@ -1,4 +1,4 @@
-/* A touch screen shows hints and lessons without the parts that name keys. */
+/* Tests that a touch screen shows hints and lessons without the parts that name keys. */
 #include "core/base/text.h"
 #include "tui/widgets/touch.h"
 

@@ -1,11 +1,11 @@
-/* The properties that a real system or a service brings. */
+/* The properties specific to real systems and services. */
 #pragma once
 
 #include "core/trace/property.h"
 
 extern const struct property_info system_properties[], work_properties[], service_properties[];
 
-/* Their numbers depend on the list of subjects, and so are no constants. */
+/* Property numbers depend on the list of subjects, so they are looked up at run time. */
 #define PROPERTY_DURABILITY property_by_name("durability")
 #define PROPERTY_FRESH_READS property_by_name("fresh-reads")
 #define PROPERTY_STORE_DURABILITY property_by_name("store-durability")

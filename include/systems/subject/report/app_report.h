@@ -1,5 +1,5 @@
-/* What the result and the report of a run tell of the user's application.  Without one, these add
- * nothing. */
+/* Adds the user's application to the result and the report of a run.  These functions do nothing if
+ * there is no application. */
 #pragma once
 
 #include "core/base/text.h"
@@ -9,13 +9,12 @@
 #include "runtime/io/writer.h"
 #include "systems/subject/trace/app.h"
 
-/* Adds a line with what was seen during its worst outage, and the advice of the system's file, if
- * that outage has failed the run or has clearly outlasted the cluster's.  Further lines are about
- * its jobs, its baseline and its exits. */
+/* Appends a line with observations and advice on the worst outage, if that outage failed the run or
+ * lasted much longer than the cluster's.  Then appends lines on jobs, the baseline and exits. */
 void app_report_describe(const struct finished_run *run, struct text *out);
-/* Adds a line for each fact without which its recovery would look better than it was. */
+/* Appends a line for each caveat that qualifies the application's recovery. */
 void app_report_describe_caveats(const struct app *app, struct text *out);
-/* Writes the same facts as the member `app`. */
+/* Writes the same facts as the JSON member `app`. */
 void app_report_write(const struct finished_run *run, struct writer *out);
-/* Adds any event to the application's lane and charts in the timeline. */
+/* Adds an event to the application's lane and charts in the timeline.  Ignores unrelated events. */
 void app_report_record_event(struct run_record *record, const struct event *event);

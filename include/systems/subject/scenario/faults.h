@@ -1,4 +1,4 @@
-/* The rows that real systems and services add to the table of faults. */
+/* Faults specific to real systems and services, and how `survey` injects them. */
 #pragma once
 
 #include "core/scenario/faults.h"
@@ -6,7 +6,7 @@
 
 #define SURVEY_NO_FAULT "no-fault" /* the first row of a full survey of a service */
 
-/* To whom a fault applies. */
+/* The subjects to which a fault applies. */
 enum survey_scope {
     FOR_SYSTEM,
     FOR_SERVICE,
@@ -15,13 +15,13 @@ enum survey_scope {
 
 /* The order of a row's steps; see harness/survey/survey_row.c. */
 enum survey_sequence {
-    SEQUENCE_FAILOVER,  /* the repair, if there is any, follows the failover */
-    SEQUENCE_EACH_LINK, /* likewise, with a row for each link of harness/survey/survey_links.h */
-    SEQUENCE_RESTART,   /* the repair follows as soon as the targets have stopped */
-    SEQUENCE_NO_FAULT,  /* likewise, after a long baseline */
-    SEQUENCE_ROLLING,   /* likewise for each node in turn, with a recovery after each */
-    SEQUENCE_UPGRADE,   /* likewise with the action `upgrade`, the leader last */
-    SEQUENCE_MIXED_VERSIONS, /* that for all nodes but the leader, and then SEQUENCE_FAILOVER */
+    SEQUENCE_FAILOVER,       /* fault, failover, then the repair if there is one */
+    SEQUENCE_EACH_LINK,      /* the same, with one row per link of harness/survey/survey_links.h */
+    SEQUENCE_RESTART,        /* repair as soon as the targets have stopped */
+    SEQUENCE_NO_FAULT,       /* a restart after a long baseline */
+    SEQUENCE_ROLLING,        /* restart one node at a time, and wait for recovery after each */
+    SEQUENCE_UPGRADE,        /* rolling, with the action `upgrade`; the leader goes last */
+    SEQUENCE_MIXED_VERSIONS, /* upgrade all nodes but the leader, then SEQUENCE_FAILOVER */
 };
 
 /* Rows with a higher value start first. */
@@ -32,20 +32,20 @@ enum survey_priority {
     PRIORITY_QUICK, /* a common fault that waits for no timeout, and so gives the first result */
 };
 
-/* How the survey plays a fault. */
+/* How the survey runs a fault. */
 struct fault_survey {
-    const char *legend;          /* a whole sentence */
-    enum impact expected_impact; /* without any of this, the fault has touched nothing */
+    const char *legend;          /* a full sentence */
+    enum impact expected_impact; /* if this is never counted, the fault had no effect */
     enum survey_scope scope;
     enum survey_sequence sequence;
     enum survey_priority priority;
     const char *target;   /* NULL: the leader */
-    const char *step;     /* of a clock */
-    bool is_total_outage; /* nothing can ride it out, so its row has no failover phase */
-    bool moves_leader;    /* the same leader must not go on serving */
+    const char *step;     /* size of a clock jump */
+    bool is_total_outage; /* no system can stay available, so the row has no failover phase */
+    bool moves_leader;    /* the leader must change */
 };
 
-/* Returns whether the row needs the action `upgrade`. */
+/* Returns true if the row needs the action `upgrade`. */
 static inline bool survey_upgrades(const struct fault_survey *self) {
     return self->sequence == SEQUENCE_UPGRADE || self->sequence == SEQUENCE_MIXED_VERSIONS;
 }

@@ -1,13 +1,14 @@
-/* Tries in an empty sandbox whether this machine can do a fault to a real system.  Each fault is
- * tried once in a process.  The errors are ERR_UNSUPPORTED, with the reason in *info, and those of
+/* Probes in an empty sandbox whether this machine supports a fault.  Each probe runs once per
+ * process.  The functions return ERR_UNSUPPORTED with the reason in *info, or an error of
  * programs_open(). */
 #pragma once
 
 #include "core/base/error.h"
 #include "core/scenario/scenario.h"
 
-/* Can the clock of a node jump? */
+/* Checks that a node's clock can be made to jump. */
 enum err machine_probe_clocks(struct err_info *info);
-/* Can all faults of the scenario be had?  If not, *line is the first that cannot. */
+/* Checks that all faults of the scenario are supported.  On error, *line is the first unsupported
+ * line. */
 enum err machine_probe_scenario(const struct scenario *scenario, const struct scenario_line **line,
                                 struct err_info *info);

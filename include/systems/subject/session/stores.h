@@ -1,4 +1,4 @@
-/* A service and the store of its lock.  assets/manual/locks.md has the contract. */
+/* Sets up a service and the store that holds its lock.  See assets/manual/locks.md. */
 #pragma once
 
 #include "core/base/error.h"
@@ -15,25 +15,25 @@
 
 struct adapter_file;
 
-/* Checks that a service has its command, its store and its patterns.  ERR_USAGE. */
+/* Checks that a service has a command, a store and patterns.  Returns ERR_USAGE otherwise. */
 enum err stores_check_options(struct settings *settings, struct err_info *info);
-/* Checks only --works, --begins and --ends, which one's own system can have, too. */
+/* Checks only --works, --begins and --ends, which also apply to a custom system. */
 enum err stores_check_patterns(struct system_setup *setup, struct err_info *info);
 
-/* Finds the file that --store names.  ERR_USAGE. */
+/* Finds the adapter named by --store.  Returns ERR_USAGE if there is none. */
 enum err stores_find(const char *command, struct adapter_file *out, struct err_info *info);
 
-/* Returns how many copies of the service run.  Call it before stores_add_nodes(). */
+/* Returns the number of service instances.  Call before stores_add_nodes(). */
 uint8_t stores_count_instances(const struct settings *settings);
-/* Decides how many copies and nodes of the store there are, and makes settings->nodes their sum.
- * ERR_USAGE. */
+/* Determines the numbers of instances and store nodes, and sets settings->nodes to their sum.
+ * Returns ERR_USAGE if they are invalid. */
 enum err stores_add_nodes(const struct adapter_file *file, struct settings *settings,
                           struct err_info *info);
 
-/* The stores that people are told of first, in that order; NULL ends the list. */
+/* The stores shown in help and error messages, in that order; NULL-terminated. */
 extern const char *const stores_common[];
 
-/* Adds the installed version of one of these, or "not installed", to `version`, the command that
- * installs it to `install`, and the names of the variables that a service gets to `variables`. */
+/* Describes one of stores_common: appends its installed version (or "not installed"), its install
+ * command, and the names of the environment variables passed to the service. */
 void stores_describe(const char *name, struct text *version, struct text *install,
                      struct text *variables);

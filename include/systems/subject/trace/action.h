@@ -1,8 +1,8 @@
-/* What an operator does to a node of a real system, as its file offers it.
+/* Operator actions on a node of a real system.
  *
- * An action is a further verb of the file, such as `resign` or `rejoin`, which runs inside one
- * node. The manager is the process that decides on failovers, such as Patroni, beside the service
- * itself. Scenarios and traces hold only the names of actions, never commands. */
+ * An action is an optional adapter verb, such as `resign` or `rejoin`, that runs inside one node.
+ * Scenarios and traces contain only action names, never shell commands.
+ */
 #pragma once
 
 #include <stdbool.h>
@@ -17,16 +17,16 @@
 
 /* The action that the command `resign` calls. */
 #define VERB_RESIGN "resign"
-/* These actions choose the programs that a node starts.  It is restarted once they succeed. */
+/* These actions select the binaries that a node runs.  The node is restarted after they succeed. */
 #define VERB_UPGRADE "upgrade"
 #define VERB_DOWNGRADE "downgrade"
 #define VERB_CHECK_OPTIONS "check-options"
-/* The steps that run once.  They have the events of an action, but no scenario can call them. */
+/* One-time startup steps.  They produce action events, but scenarios cannot call them. */
 #define VERB_BEFORE_START "before-start"
 #define VERB_AFTER_START "after-start"
 #define VERBS_ONCE VERB_BEFORE_START " " VERB_AFTER_START
 
-/* A list of actions is a string of names with one blank between them. */
+/* An action list is a string of names separated by single spaces. */
 enum { ACTIONS_MAX = 64, ACTION_LIST_BYTES = 640 };
 
 struct action_names {
@@ -34,44 +34,44 @@ struct action_names {
     char name[ACTIONS_MAX][ACTION_NAME_BYTES];
 };
 
-/* Splits a list of actions.  What does not fit is left out. */
+/* Splits an action list, dropping whatever exceeds the limits. */
 struct action_names action_names(const char *list);
-/* Has the list this name? */
 bool action_is_listed(const char *list, const char *name);
-/* Returns the action that a list such as "wipe=replace kill=rejoin" has for a fault, or "". */
+/* Returns the action for `fault` in a list such as "wipe=replace kill=rejoin", or "". */
 struct short_text action_for_fault(const char *list, const char *fault);
-/* Returns the action that a command calls in a real system, or NULL.  It lasts as the command. */
+/* Returns the action that `command` calls, or NULL.  The pointer is valid as long as `command`. */
 const char *command_action(const struct command *command);
 
 static inline bool action_restarts_node(const char *name) {
     return text_equal(name, VERB_UPGRADE) || text_equal(name, VERB_DOWNGRADE);
 }
 
-/* Returns whether a SYSTEM_EVENT_ACTION is the last one of its call. */
+/* Returns true if a SYSTEM_EVENT_ACTION is the last event of its call. */
 static inline bool action_has_ended(const struct event *event) {
     const enum action_stage stage = system_event(event)->action_stage;
     return stage != ACTION_BEGAN && stage != ACTION_RESTARTS;
 }
 
-/* Returns the component that an event tells of, or COMPONENT_COUNT. */
+/* Returns the component that an event is about, or COMPONENT_COUNT. */
 static inline enum component action_component(const struct event *event) {
     if (system_event_kind(event) == SYSTEM_EVENT_MANAGER)
         return COMPONENT_MANAGER;
     return system_event_kind(event) == SYSTEM_EVENT_SERVER ? COMPONENT_SERVER : COMPONENT_COUNT;
 }
 
-/* Is it bad news of an action or a component?  The verdict repeats the last as a warning. */
+/* Returns true if the event reports a failure of an action or component.  The verdict repeats the
+ * last such event as a warning. */
 bool action_has_failed(const struct event *event);
-/* Writes such an event in words: "`rejoin` on A fails with status 1: no primary". */
+/* Describes an action or component event: "`rejoin` on A fails with status 1: no primary". */
 void action_describe_event(const struct event *event, struct text *out);
 
-/* How the latest `call` or `resign` has gone on each of its nodes.  Begin with zeroes.  An action
+/* The per-node outcome of the latest `call` or `resign`.  Zero-initialize before use.  An action
  * that could not run, or whose node went down, has ended but neither succeeded nor failed. */
 struct last_call {
     struct node_set nodes, ended, succeeded, failed;
-    char result_text[EVENT_TEXT_BYTES]; /* an end in words: one that is no success, if there is any
-                                         */
+    /* Describes the first unsuccessful outcome, or else a success. */
+    char result_text[EVENT_TEXT_BYTES];
 };
 
-/* Takes any event. */
+/* Handles the next event, ignoring unrelated ones. */
 void last_call_event(struct last_call *self, const struct event *event);

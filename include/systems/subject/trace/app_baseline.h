@@ -1,7 +1,8 @@
-/* How an application behaves before any fault, and how a later window compares with that.
+/* Measures an application's baseline before any fault, and compares later windows with it.
  *
- * assets/manual/applications.md states these rules for users.  A success is a line of --works or
- * --ends, or a --request with status 0.  Times are cluster time. */
+ * See assets/manual/applications.md.  A success is a line that matches --works or --ends, or a
+ * --request with status 0.  Times are cluster time.
+ */
 #pragma once
 
 #include <stdbool.h>
@@ -10,35 +11,35 @@
 #include "core/trace/event.h"
 #include "systems/subject/trace/setup.h"
 
-/* A source of successes is a process, by its index, or the requests. */
+/* A source of successes is a process index, or APP_REQUESTS. */
 enum { APP_REQUESTS = APP_PROCESSES_MAX, APP_SOURCES };
 
 enum {
-    APP_WINDOWS = 3,      /* make up the baseline; as many in a row show a change */
-    APP_MIN_PERCENT = 75, /* the tolerance: of the baseline's throughput and success rate */
+    APP_WINDOWS = 3, /* windows in the baseline, and consecutive windows that confirm a change */
+    APP_MIN_PERCENT = 75, /* tolerance, relative to the baseline's throughput and success rate */
 };
 
-/* The times at which something has succeeded.  Successes of one event are one sample. */
+/* Statistics of the gaps between successes.  The successes in one event are one sample. */
 struct app_samples {
     uint64_t count;
     int64_t first_us, last_us, longest_gap_us;
-    double squared_gaps_us2; /* their sum */
+    double squared_gaps_us2; /* sum of the squared gaps */
 };
 
-/* What has happened after from_us, up to and including until_us. */
+/* Counts for the interval (from_us, until_us]. */
 struct app_window {
     int64_t from_us, until_us;
     uint64_t successes;
     uint64_t requests, failed_requests;
 };
 
-/* It begins all zero, but for idle_us. */
+/* Zero-initialize, except for idle_us. */
 struct app_baseline {
     int64_t idle_us;                        /* --set idle, or 0 */
-    struct app_samples all;                 /* since the last source began to work */
-    struct app_samples source[APP_SOURCES]; /* for a process, a line of --begins counts, too */
+    struct app_samples all;                 /* since the last source became active */
+    struct app_samples source[APP_SOURCES]; /* for a process, --begins lines count too */
     struct app_window current;
-    struct app_window window[APP_WINDOWS]; /* the latest complete ones, oldest first */
+    struct app_window window[APP_WINDOWS]; /* latest complete windows, oldest first */
     uint64_t window_count;
 };
 
@@ -51,31 +52,31 @@ enum app_comparison {
 
 /* Counts a SYSTEM_EVENT_APP_SERVED or SYSTEM_EVENT_APP_ERROR, and ignores other events. */
 void app_window_count(struct app_window *self, const struct event *event);
-/* Extends a window by a later one.  An empty *self takes its start. */
+/* Merges a later window into *self, which may be empty. */
 void app_window_join(struct app_window *self, const struct app_window *later);
 /* Returns the successes per second, or 0 for an empty window. */
 double app_window_throughput(const struct app_window *self);
 /* Returns the share of requests that have failed, from 0 to 1. */
 double app_window_error_rate(const struct app_window *self);
 
-/* Takes any event from before the cluster counts as started. */
+/* Handles an event from before the cluster is ready. */
 void app_baseline_event(struct app_baseline *self, const struct event *event);
-/* Are there enough samples, of a steady load? */
+/* Returns true if there are enough samples and the load is steady. */
 bool app_baseline_is_complete(const struct app_baseline *self);
-/* Returns a source that has worked too seldom for a baseline, or APP_SOURCES. */
+/* Returns a source with too few samples for a baseline, or APP_SOURCES. */
 uint8_t app_baseline_sparse_source(const struct app_baseline *self);
-/* Returns its windows as one. */
+/* Returns the baseline's windows merged into one. */
 struct app_window app_baseline_total(const struct app_baseline *self);
 
 /* Returns the mean time between two samples, or 0. */
 int64_t app_baseline_mean_gap_us(const struct app_baseline *self);
 /* Returns the longest time without a success that is not an outage. */
 int64_t app_baseline_max_gap_us(const struct app_baseline *self);
-/* Likewise for one source, whose share of the work may vary. */
+/* Returns the longest acceptable gap of one source, whose share of the work may vary. */
 int64_t app_baseline_max_silence_us(const struct app_baseline *self, uint8_t source);
-/* Returns the least length of a window, which ends with the first success after that. */
+/* Returns the minimum length of a window.  A window ends with the first success after that. */
 int64_t app_baseline_window_us(const struct app_baseline *self);
 
-/* Compares a window with the worst of a complete baseline. */
+/* Compares a window with the worst window of a complete baseline. */
 enum app_comparison app_baseline_compare(const struct app_baseline *self,
                                          const struct app_window *window);

@@ -1,5 +1,5 @@
-/* The connections of the user's application to the nodes: a snapshot, which its status event
- * carries, and what the snapshots of one outage add up to. */
+/* Snapshots of the application's connections to the nodes, and their aggregation over one
+ * outage. */
 #pragma once
 
 #include <stdbool.h>
@@ -10,75 +10,75 @@
 
 enum { APP_PROCESS_NAME_BYTES = 16 };
 
-/* All zero, it shows nothing.  Except for `blocked`, only the system's client port counts.
- * "Lately" is within two seconds, or within the application's usual gap if that is longer. */
+/* A snapshot, carried by the status event.  Except for `blocked`, only the system's client port
+ * counts.  "Recently" means within two seconds, or within the application's usual gap if that is
+ * longer. */
 struct app_connections {
-    uint32_t blocked_ms;        /* for how long one connection to `blocked` has had no answer */
-    struct node_set blocked;    /* at most one node */
-    struct node_set open;       /* it has a connection that is older than that, and was used … */
-    struct node_set idle;       /* … on which nothing has flowed lately, or is outstanding */
-    struct node_set in_use;     /* … on which requests and answers have flowed lately */
-    struct node_set connecting; /* it has lately tried to open a connection */
-    struct node_set responding; /* it has lately received data, on any connection */
-    struct node_set kept_by_proxy; /* a proxy node holds such an older connection for it */
-    bool has_one_address;          /* it has only ever contacted one IP address and port */
+    uint32_t blocked_ms;           /* how long a connection to `blocked` has had no reply */
+    struct node_set blocked;       /* at most one node */
+    struct node_set open;          /* nodes with a used connection that was not opened recently */
+    struct node_set idle;          /* subset of `open` with no recent or outstanding traffic */
+    struct node_set in_use;        /* subset of `open` with recent requests and replies */
+    struct node_set connecting;    /* nodes with a recent connection attempt */
+    struct node_set responding;    /* nodes that recently sent data, on any connection */
+    struct node_set kept_by_proxy; /* nodes to which a proxy keeps such a connection open */
+    bool has_one_address;          /* only one IP address and port was ever contacted */
 };
 
-/* What can be wrong with the connections, from the most specific to the least. */
+/* Connection problems, from the most specific to the least. */
 enum connection_symptom {
     CONNECTION_PROXY_KEEPS,  /* the proxy node keeps a connection to an old primary */
-    CONNECTION_BLOCKED,      /* a connection gets no answer */
+    CONNECTION_BLOCKED,      /* a connection gets no reply */
     CONNECTION_IN_USE,       /* requests flow to an old primary */
-    CONNECTION_RETRIES,      /* it connects to an old primary or a silent node, and to no other */
-    CONNECTION_IDLE,         /* a connection to an old primary is open, and silent */
-    CONNECTION_ALSO_RETRIES, /* like RETRIES, but another node answers: it may only be probing */
+    CONNECTION_RETRIES,      /* connects only to an old primary or a silent node */
+    CONNECTION_IDLE,         /* an idle connection to an old primary is open */
+    CONNECTION_ALSO_RETRIES, /* like RETRIES, but another node replies; may be only probing */
     CONNECTION_NONE
 };
 
 struct app_finding {
     uint8_t node;
     bool is_old_primary;
-    bool is_silent;      /* no data came from it when the symptom was last seen */
-    int64_t duration_us; /* for how long, in all.  BLOCKED: the longest wait of one connection */
+    bool is_silent;      /* the node sent no data when the symptom was last seen */
+    int64_t duration_us; /* total time; for BLOCKED, the longest wait of one connection */
 };
 
-/* What was seen during one outage.  It begins all zero. */
+/* The symptoms seen during one outage.  Zero-initialize before use. */
 struct app_connection_history {
-    int64_t first_us, last_us; /* the times of the snapshots */
-    int64_t served_us;         /* for how much of that time the cluster has served */
-    int64_t wrong_node_us;     /* of that, with IN_USE, RETRIES or ALSO_RETRIES */
+    int64_t first_us, last_us; /* times of the first and last snapshot */
+    int64_t served_us;         /* time in that interval in which the cluster served */
+    int64_t wrong_node_us;     /* part of served_us with IN_USE, RETRIES or ALSO_RETRIES */
     struct app_finding finding[CONNECTION_NONE];
     uint8_t current;        /* a bit for each symptom of the last snapshot */
     int64_t idle_closed_us; /* when the idle connection was first seen to be gone, or 0 */
     bool has_one_address;
-    char intermediary[APP_PROCESS_NAME_BYTES]; /* a pooler among its processes, or ""; untrusted */
+    char intermediary[APP_PROCESS_NAME_BYTES]; /* name of a pooler process, or ""; untrusted */
 };
 
 /* The cluster at the time of a snapshot. */
 struct app_cluster_view {
-    struct node_set old_primaries; /* they have led, and another node has taken over */
-    bool serves;                   /* while it does not, only a blocked connection is a symptom */
+    struct node_set old_primaries; /* former leaders that have been replaced */
+    bool serves;                   /* if false, only a blocked connection is a symptom */
 };
 
-/* Adds the snapshot of now_us, which must not be before the last one.  The caller sets
- * `intermediary`. */
+/* Adds the snapshot taken at now_us, which must not decrease.  The caller sets `intermediary`. */
 void app_connections_add(struct app_connection_history *self,
                          const struct app_connections *snapshot, struct app_cluster_view cluster,
                          int64_t now_us);
 
-/* Takes from a snapshot after the outage only whether its idle connection has been closed. */
+/* Records whether the idle connection has been closed.  Use for snapshots after the outage. */
 void app_connections_note_close(struct app_connection_history *self,
                                 const struct app_connections *snapshot, int64_t now_us);
 
-/* Did this symptom last for at least half of the outage?  Only then does it justify advice.  IN_USE
- * and RETRIES may share that half: an old primary is first silent, and then back as a replica. */
+/* Returns true if the symptom lasted for at least half of the outage, which justifies advice.
+ * IN_USE and RETRIES are added up, because an old primary is first silent and then returns as a
+ * replica. */
 bool app_connections_dominates(const struct app_connection_history *self,
                                enum connection_symptom symptom);
 /* Returns the most specific symptom that dominates, or else the one that lasted longest. */
 enum connection_symptom app_connections_symptom(const struct app_connection_history *self);
-/* Is there any symptom to report? */
 bool app_connections_are_notable(const struct app_connection_history *self);
 
-/* Adds a few words on the last snapshot, such as "waits on A" or "is idle on A".  Adds nothing if
- * that has no symptom. */
+/* Appends the symptom of the last snapshot, such as "waits on A" or "is idle on A", if there is
+ * one. */
 void app_connections_add_brief(const struct app_connection_history *self, struct text *out);

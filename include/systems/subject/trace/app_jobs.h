@@ -1,7 +1,8 @@
-/* The jobs of an application that have begun and not ended, and which of them are lost.
+/* Tracks an application's unfinished jobs, and detects lost ones.
  *
- * After each recovery, the jobs that are open then are awaited.  jobs.h counts those that end
- * twice.  Times are cluster time. */
+ * After each recovery, the run waits for the jobs that are open at that time.  jobs.h counts
+ * duplicates.  Times are cluster time.
+ */
 #pragma once
 
 #include <stdbool.h>
@@ -14,29 +15,29 @@
 #define JOB_TIMEOUT_US (60 * US_PER_S) /* the default of --set job-timeout */
 
 enum app_jobs_stage {
-    APP_JOBS_DUE,     /* the application has yet to recover */
+    APP_JOBS_DUE,     /* the application has not recovered yet */
     APP_JOBS_AWAITED, /* until deadline_us */
     APP_JOBS_CHECKED,
     APP_JOBS_STUCK, /* the deadline has passed, but no later job has ended either */
 };
 
-/* It begins all zero, but for timeout_us. */
+/* Zero-initialize, except for timeout_us. */
 struct app_jobs {
     int64_t timeout_us;
     enum app_jobs_stage stage;
-    uint32_t begun; /* different jobs, which are numbered from 1 */
-    int64_t open;   /* without the lost ones */
+    uint32_t begun; /* distinct jobs, numbered from 1 */
+    int64_t open;   /* excludes lost jobs */
 
-    uint32_t last_awaited; /* the highest number of a job that is awaited */
+    uint32_t last_awaited; /* highest number of an awaited job */
     int64_t awaited;
-    int64_t deadline_us; /* the end of each awaited job moves it */
+    int64_t deadline_us; /* extended whenever an awaited job ends */
     bool has_later_ended;
 
     int64_t lost;
-    int64_t late;                    /* of those, so many have ended after the deadline */
+    int64_t late;                    /* lost jobs that ended after the deadline */
     uint32_t last_lost;              /* jobs up to this number have ended, or are lost */
-    char first_lost[WORK_JOB_BYTES]; /* the name of one */
+    char first_lost[WORK_JOB_BYTES]; /* name of one lost job */
 };
 
-/* Takes any event.  is_recovered: the application is back at its baseline. */
+/* Handles the next event.  is_recovered is true if the application is back at its baseline. */
 void app_jobs_event(struct app_jobs *self, const struct event *event, bool is_recovered);

@@ -1,4 +1,4 @@
-/* The numbers of a real system, as its clients have measured them. */
+/* The metrics of a real system, as measured by its clients. */
 #pragma once
 
 #include <stdbool.h>
@@ -12,10 +12,10 @@
 #include "systems/subject/trace/stale.h"
 #include "systems/subject/trace/writes.h"
 
-/* What they add to a summary with counts_writes.  The numbers may be SUMMARY_UNMEASURED. */
+/* Private data of a summary with counts_writes.  Metrics may be SUMMARY_UNMEASURED. */
 struct client_summary {
-    bool has_external_client;                /* the summary's downtime is that of this client */
-    int64_t client_downtime_us[CLIENTS_MAX]; /* by node, and at CLIENT_EXTERNAL */
+    bool has_external_client;                /* if true, the summary's downtime is that client's */
+    int64_t client_downtime_us[CLIENTS_MAX]; /* indexed by node or CLIENT_EXTERNAL */
     uint64_t restarts, slow_writes;          /* as in struct writes */
     int64_t stale_reads;
     struct stale_interval longest_stale; /* only if stale_reads > 0 */
@@ -26,19 +26,19 @@ PRIVATE_DATA_FITS(struct client_summary, struct summary);
 /* Returns the source that measures by the clients' writes, or NULL if the run has no clients. */
 const struct summary_source *client_summary_source(const struct state *state);
 
-/* Answers summary_of_store().  Without clients only the failover is measured. */
+/* Implements summary_of_store().  Without clients, only the failover is measured. */
 bool client_summary_of_store(const struct state *state, int64_t now_us, struct summary *out);
 
-/* Writes "downtime of each client: 10.1 s on A, 0 s on B, 0.8 s outside the cluster".  Nothing if
- * no client had any. */
+/* Appends "downtime of each client: 10.1 s on A, 0 s on B, 0.8 s outside the cluster", unless no
+ * client had downtime. */
 void summary_describe_clients(const struct summary *self, struct text *out);
-/* Writes a line each on repeated writes, restarts of clients and unanswered writes, if there were
- * any.  Each begins with `prefix`. */
+/* Appends one line each for repeated writes, client restarts and writes without a timely reply, if
+ * there were any.  Each line begins with `prefix`. */
 void summary_describe_client_anomalies(const struct summary *self, const char *prefix,
                                        struct text *out);
-/* Writes the stale reads as stale_describe() does, or "stale reads not measured". */
+/* Appends the text of stale_describe(), or "stale reads not measured". */
 void summary_describe_stale(const struct summary *self, struct text *out);
 
-/* "lacks":{"A":{"count":…,"from_us":…,"until_us":…},…} for the leaders that were read back each on
- * its own; nothing if none was. */
+/* Writes "lacks":{"A":{"count":…,"from_us":…,"until_us":…},…} for the leaders that were read back
+ * separately, if any. */
 void writer_missing_writes(struct writer *self, const struct writes *writes);

@@ -1,4 +1,4 @@
-/* The faults and other commands that only a real system or a service has. */
+/* Faults and other commands specific to real systems and services. */
 #pragma once
 
 #include <stdbool.h>
@@ -25,7 +25,7 @@ enum system_command_kind {
     SYSTEM_COMMAND_SEARCH_LOG,
     SYSTEM_COMMAND_COMPARE,
     SYSTEM_COMMAND_CHECK_MEMBERS,
-    SYSTEM_COMMAND_NONE /* one of enum command_kind, or of another subject */
+    SYSTEM_COMMAND_NONE /* a common command, or another subject's */
 };
 extern const struct command_info system_commands[SYSTEM_COMMAND_NONE + 1];
 
@@ -40,42 +40,38 @@ enum search_span {
 
 struct system_command {
     struct packet_filter filter;         /* BLOCK UNBLOCK */
-    char action[ACTION_NAME_BYTES];      /* CALL: its name */
-    char search_text[SEARCH_TEXT_BYTES]; /* SEARCH_LOG: a part of a line */
+    char action[ACTION_NAME_BYTES];      /* CALL: the action's name */
+    char search_text[SEARCH_TEXT_BYTES]; /* SEARCH_LOG: the substring to find */
     uint8_t search_span;                 /* SEARCH_LOG: enum search_span */
 };
 PRIVATE_DATA_FITS(struct system_command, struct command);
 #define system_command(command) PRIVATE_DATA(struct system_command, command)
 
-/* Returns which of these a command is. */
 enum system_command_kind system_command_kind(const struct command *command);
 /* Returns a command of this kind that names no node. */
 struct command system_command_make(enum system_command_kind kind);
 
-/* Does it kill only a node's manager or server? */
 static inline bool command_kills_component(const struct command *command) {
     const enum system_command_kind kind = system_command_kind(command);
     return kind == SYSTEM_COMMAND_CRASH_MANAGER || kind == SYSTEM_COMMAND_CRASH_SERVER;
 }
-/* Does it shut only one of these down? */
 static inline bool command_stops_component(const struct command *command) {
     const enum system_command_kind kind = system_command_kind(command);
     return kind == SYSTEM_COMMAND_STOP_MANAGER || kind == SYSTEM_COMMAND_STOP_SERVER;
 }
-/* Does it do either, so that `revive` is its repair? */
+/* Returns true if the command kills or stops a component; `revive` repairs both. */
 static inline bool command_ends_component(const struct command *command) {
     return command_kills_component(command) || command_stops_component(command);
 }
-/* Does it pause only one of these? */
 static inline bool command_pauses_component(const struct command *command) {
     const enum system_command_kind kind = system_command_kind(command);
     return kind == SYSTEM_COMMAND_PAUSE_MANAGER || kind == SYSTEM_COMMAND_PAUSE_SERVER;
 }
-/* Does it do any of that? */
+/* Returns true if the command kills, stops or pauses a component. */
 static inline bool command_targets_component(const struct command *command) {
     return command_ends_component(command) || command_pauses_component(command);
 }
-/* Returns the component that such a command strikes. */
+/* Returns the component that the command targets.  Requires command_targets_component(). */
 static inline enum component command_component(const struct command *command) {
     const enum system_command_kind kind = system_command_kind(command);
     return kind == SYSTEM_COMMAND_CRASH_SERVER || kind == SYSTEM_COMMAND_PAUSE_SERVER ||
@@ -83,16 +79,17 @@ static inline enum component command_component(const struct command *command) {
                ? COMPONENT_SERVER
                : COMPONENT_MANAGER;
 }
-/* Does it add or remove a rule of a firewall?  See systems/subject/trace/packet_rules.h. */
+/* Returns true if the command adds or removes a firewall rule.  See
+ * systems/subject/trace/packet_rules.h. */
 static inline bool command_changes_rules(const struct command *command) {
     const enum system_command_kind kind = system_command_kind(command);
     return kind == SYSTEM_COMMAND_BLOCK || kind == SYSTEM_COMMAND_UNBLOCK;
 }
-/* Does it start a comparison?  See systems/subject/trace/health.h. */
+/* Returns true if the command compares the members' data.  See systems/subject/trace/health.h. */
 static inline bool command_compares_members(const struct command *command) {
     const enum system_command_kind kind = system_command_kind(command);
     return kind == SYSTEM_COMMAND_COMPARE || kind == SYSTEM_COMMAND_CHECK_MEMBERS;
 }
 
-/* Reads the name of an action: a small letter, and then such letters, digits, `-` and `_`. */
+/* Parses an action name: a lowercase letter, followed by lowercase letters, digits, `-` and `_`. */
 bool command_read_action(struct reader *in, char out[ACTION_NAME_BYTES]);

@@ -1,15 +1,16 @@
-/* The two components of a real system's node that can be killed, stopped or paused on their own.
+/* The two components of a real system's node that can be killed, stopped or paused separately.
  *
- * The manager decides on failovers, as Patroni and Sentinel do.  The server is the database that it
- * looks after.  The head of the system's file says by which text their processes are known. */
+ * The manager, such as Patroni or Sentinel, decides on failovers.  The server is the database that
+ * it manages.  The adapter's metadata gives the text that identifies their processes.
+ */
 #pragma once
 
 enum component { COMPONENT_MANAGER, COMPONENT_SERVER, COMPONENT_COUNT };
 
-/* What faults have left of a component, in a node that runs. */
+/* The status of a component on a running node. */
 enum component_status { COMPONENT_RUNS, COMPONENT_IS_DOWN, COMPONENT_IS_PAUSED };
 
-/* What a SYSTEM_EVENT_MANAGER or SYSTEM_EVENT_SERVER says. */
+/* The change reported by a SYSTEM_EVENT_MANAGER or SYSTEM_EVENT_SERVER. */
 enum component_change {
     COMPONENT_KILLED,
     COMPONENT_NOT_KILLED,
@@ -18,17 +19,17 @@ enum component_change {
     COMPONENT_PAUSED,
     COMPONENT_NOT_PAUSED,
     COMPONENT_RESUMED,
-    COMPONENT_STOPPED, /* its graceful shutdown has ended */
+    COMPONENT_STOPPED, /* graceful shutdown has completed */
     COMPONENT_NOT_STOPPED,
     COMPONENT_CHANGE_COUNT
 };
 
-/* Its word in sentences, which is also its key in a file's head and the verb that starts it. */
+/* Returns the component's name, which is also its metadata key and the adapter verb that starts
+ * it. */
 static inline const char *component_name(enum component component) {
     return component == COMPONENT_MANAGER ? "manager" : "server";
 }
 
-/* Returns the status of a component after such a change. */
 static inline enum component_status component_status_after(enum component_status before,
                                                            enum component_change change) {
     if (change == COMPONENT_KILLED || change == COMPONENT_EXITED || change == COMPONENT_STOPPED)

@@ -1,4 +1,5 @@
-/* What became of the user's configuration files, and which versions and settings the nodes had. */
+/* Records the assignment of and changes to the user's configuration files, and the versions and
+ * settings that the nodes report. */
 #pragma once
 
 #include <stdbool.h>
@@ -10,105 +11,104 @@
 #include "core/trace/event.h"
 #include "core/trace/header.h"
 
-/* ---- lists of lines "LETTERS\tTEXT", such as "AC\tredis.conf" ---- */
+/* ---- node lines: "LETTERS\tTEXT", such as "AC\tredis.conf" ---- */
 
 struct node_line {
     struct node_set nodes;
     char text[EVENT_TEXT_BYTES];
 };
 
-/* Parses the line at *at, and advances *at.  Returns false at the end.  Any text is safe. */
+/* Parses the line at *at, and advances *at.  Returns false at the end.  Accepts untrusted input. */
 bool node_lines_next(const char **at, struct node_line *out);
-/* Adds nodes to the line with this text in lines[0, bytes), or appends such a line.  Returns false
- * if there is no room. */
+/* Adds `nodes` to the line with this text in lines[0, bytes), or appends a new line.  Returns false
+ * if the buffer is full. */
 bool node_lines_add(char *lines, size_t bytes, struct node_set nodes, const char *text);
 
-/* ---- the assignment of the files, which is known before the run ---- */
+/* ---- file assignment, known before the run ---- */
 
-/* Returns the nodes of a value of --config such as "B,C:FILE", and advances *argument to FILE.
- * Returns the empty set if it has no such scope. */
+/* Parses the node scope of a --config value such as "B,C:FILE", and advances *argument to FILE.
+ * Returns the empty set if there is no scope. */
 struct node_set config_parse_scope(const char **argument);
 
 struct config_assignment {
-    char files[PROGRAM_BYTES + 512]; /* node lines: the name of each file */
-    char same_identity[256];         /* node lines: each unique setting that is equal on them */
-    char listed[128];                /* node lines: each kind in the member list, if there is one */
-    uint8_t nodes;                   /* how many the files describe; 0: they do not say */
+    char files[PROGRAM_BYTES + 512]; /* node lines: file names */
+    char same_identity[256];         /* node lines: settings that should be unique but are equal */
+    char listed[128];                /* node lines: node kinds from the member list, if any */
+    uint8_t nodes;                   /* number of nodes that the files describe; 0: unspecified */
 
-    /* Of the user's haproxy.cfg. */
-    uint16_t proxy_port;   /* on which it takes writes; 0: there is no such file */
-    uint8_t proxy_servers; /* how many members it names; 0: it does not say */
-    bool is_only_proxy;    /* no file is for the system's own servers */
+    /* From the user's haproxy.cfg. */
+    uint16_t proxy_port;   /* port for writes; 0: no such file */
+    uint8_t proxy_servers; /* number of members listed; 0: unspecified */
+    bool is_only_proxy;    /* no file configures the system's servers */
 };
 
-/* ---- changes, which are known before the run ---- */
+/* ---- changes, known before the run ---- */
 
 enum change_kind { CHANGE_REPLACED, CHANGE_LEFT_OUT, CHANGE_KINDS };
 enum { CHANGES_BYTES = 2560, CHANGE_FIELD_BYTES = 256 };
 
 struct config_changes {
-    /* A line for each reason and file: these two and the names of the settings, with tabs between.
-     */
+    /* One line per reason and file: "REASON\tFILE\tNAME\tNAME...". */
     char lines[CHANGE_KINDS][CHANGES_BYTES];
-    uint32_t unlisted; /* further ones, for which there was no room */
+    uint32_t unlisted; /* number of changes that did not fit */
 };
 
-/* One of these lines. */
+/* A parsed line of struct config_changes. */
 struct change_group {
     char reason[CHANGE_FIELD_BYTES], file[CHANGE_FIELD_BYTES];
-    const char *names; /* borrowed; those that change_group_next_name() has yet to give */
+    const char *names; /* borrowed; the names not yet returned by change_group_next_name() */
 };
 
-/* Notes a change "REASON\tFILE\tNAME", unless it is there already. */
+/* Adds a change "REASON\tFILE\tNAME", ignoring duplicates. */
 void config_changes_add(struct config_changes *self, enum change_kind kind, const char *change);
-/* Reads the line at *at, and moves on.  Returns false at the end. */
+/* Parses the line at *at, and advances *at.  Returns false at the end. */
 bool config_changes_next(const char **at, struct change_group *out);
-/* Takes the next name of a group.  Returns false if there is none. */
+/* Copies the group's next name to `name`.  Returns false at the end. */
 bool change_group_next_name(struct change_group *self, char name[CHANGE_FIELD_BYTES]);
 
-/* ---- versions and settings, which each node is asked for ---- */
+/* ---- versions and settings, queried from each node ---- */
 
 enum setting_source {
-    SOURCE_REPORTED,   /* the running server has reported it */
-    SOURCE_CONFIGURED, /* the server does not report it, but was started with it */
-    SOURCE_OVERRIDDEN, /* the server was started with it, but reports another value */
-    SOURCE_DERIVED,    /* only SETTING_FAILOVER_NAME, which follows from the others */
+    SOURCE_REPORTED,   /* reported by the running server */
+    SOURCE_CONFIGURED, /* passed at startup, but not reported by the server */
+    SOURCE_OVERRIDDEN, /* passed at startup, but the server reports another value */
+    SOURCE_DERIVED,    /* computed from the others; only SETTING_FAILOVER_NAME */
     SETTING_SOURCES
 };
 extern const char *const setting_source_names[SETTING_SOURCES];
 #define SETTING_FAILOVER_NAME "failover"
 
-/* Initialize it with zeroes. */
+/* Zero-initialize before use. */
 struct server_settings {
-    char lines[SOURCE_DERIVED][1536]; /* node lines NAME=VALUE, as when the cluster had started */
-    uint32_t unlisted;                /* further ones, which only the trace has */
-    int64_t failover_us;              /* the longest that a node has derived, or 0 */
+    char lines[SOURCE_DERIVED][1536]; /* node lines NAME=VALUE, as of cluster startup */
+    uint32_t unlisted;                /* settings that did not fit */
+    int64_t failover_us;              /* longest failover time derived by any node, or 0 */
 
     char first_version[NODES_MAX][NAME_BYTES], version[NODES_MAX][NAME_BYTES]; /* "": unknown */
-    struct node_set has_current_version; /* these have reported one since they last started */
+    struct node_set has_current_version; /* nodes that reported a version since their last start */
 };
 
 struct server_setting {
-    struct node_set nodes; /* that have this value */
+    struct node_set nodes;
     char name[EVENT_TEXT_BYTES], value[EVENT_TEXT_BYTES];
 };
 
-/* Takes any event. */
+/* Handles the next event, ignoring unrelated ones. */
 void server_settings_event(struct server_settings *self, const struct event *event);
 /* Describes a SYSTEM_EVENT_SETTING or a SYSTEM_EVENT_VERSION. */
 void server_settings_describe_event(const struct event *event, struct text *out);
 /* Parses the line at *at, and advances *at.  Returns false at the end. */
 bool server_settings_next(const char **at, struct server_setting *out);
-/* Returns whether the nodes have different values of a setting, whether read or given. */
+/* Returns true if the reported or configured value of a setting differs between nodes. */
 bool server_settings_differ(const struct server_settings *self, const char *name);
 
-/* Returns whether two of the known versions differ.  `versions` is a member of server_settings. */
+/* Returns true if two known versions differ.  `versions` is a member of struct server_settings. */
 bool versions_differ(const char versions[NODES_MAX][NAME_BYTES]);
-/* Adds "Redis 7.0.15 on A and C; Redis 8.8.0 on B". */
+/* Appends "Redis 7.0.15 on A and C; Redis 8.8.0 on B". */
 void versions_describe(const char versions[NODES_MAX][NAME_BYTES], struct text *out);
 
-/* Appends those clauses of `advice` whose conditions hold, without the conditions.  Clauses are
- * separated by "; ".  Each may end in conditions such as ` [fsync=off|no]` or ` [fsync!=on]`, in
- * which a setting that was not reported has the empty value.  One node that meets it suffices. */
+/* Appends the clauses of `advice` whose conditions hold, without the conditions.  Clauses are
+ * separated by "; " and may end in conditions such as ` [fsync=off|no]` or ` [fsync!=on]`.  A
+ * condition holds if any node meets it.  An unreported setting has the empty value. */
 void server_settings_filter_advice(const struct server_settings *self, const char *advice,
                                    struct text *out);

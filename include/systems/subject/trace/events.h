@@ -1,4 +1,4 @@
-/* The events that only a real system or a service has. */
+/* Events specific to real systems and services. */
 #pragma once
 
 #include <stdbool.h>
@@ -40,87 +40,94 @@ enum system_event_kind {
     SYSTEM_EVENT_APP_STATUS,
     SYSTEM_EVENT_APP_JOB,
     SYSTEM_EVENT_APP_EXIT,
-    SYSTEM_EVENT_NONE /* one of enum event_kind */
+    SYSTEM_EVENT_NONE /* a common event */
 };
 extern const struct event_info system_events[SYSTEM_EVENT_NONE + 1];
 
-/* Which pattern the line of a SYSTEM_EVENT_WORK has matched: --works, --begins or --ends. */
+/* The pattern that the line of a SYSTEM_EVENT_WORK matched: --works, --begins or --ends. */
 enum work_kind { WORK_PIECE, WORK_BEGINS, WORK_ENDS };
 
-/* What had become of the job of such a line before. */
+/* The status of a line's job before that line. */
 enum job_status { JOB_NEW, JOB_BEGUN, JOB_FINISHED, JOB_REPEATED };
 
-/* What a SYSTEM_EVENT_ACTION says.  Each BEGAN is followed by DONE, FAILED, TIMED_OUT or
- * INTERRUPTED. */
+/* The stage reported by a SYSTEM_EVENT_ACTION.  Each BEGAN is followed by DONE, FAILED, TIMED_OUT
+ * or INTERRUPTED. */
 enum action_stage {
     ACTION_BEGAN,
-    ACTION_RESTARTS,    /* its verb has succeeded, and now its node shuts down and starts again */
-    ACTION_DONE,        /* with status 0 */
-    ACTION_FAILED,      /* with another */
-    ACTION_TIMED_OUT,   /* and was killed */
-    ACTION_INTERRUPTED, /* its node went down */
-    ACTION_NOT_RUN,     /* its node was down, paused or busy with another */
+    ACTION_RESTARTS,    /* the verb succeeded, and the node is restarting */
+    ACTION_DONE,        /* exit status 0 */
+    ACTION_FAILED,      /* nonzero exit status */
+    ACTION_TIMED_OUT,   /* killed after its timeout */
+    ACTION_INTERRUPTED, /* the node went down */
+    ACTION_NOT_RUN,     /* the node was down, paused or running another action */
     ACTION_STAGE_COUNT
 };
 
-/* What a SYSTEM_EVENT_FENCE does to its node.  STOP and START follow, as far as it changes
- * anything. */
+/* The power operation of a SYSTEM_EVENT_FENCE.  STOP and START events follow if the node's state
+ * changes. */
 enum fence_action { FENCE_OFF, FENCE_REBOOT, FENCE_ON, FENCE_ACTION_COUNT };
 extern const char *const fence_action_names[FENCE_ACTION_COUNT];
 
-/* The comment at each member begins with the kinds that have it.  They also use these members of
- * struct event:
+/* The payload of a system event.  Each member's comment starts with the event kinds that use it.
+ * These members of struct event are also used:
  *
- *   node      see client_of_node()
- *   the span  ACKNOWLEDGED LOST LACKS SERVED: from the first write to the last.  UNANSWERED: it
- *             ends at t_us.  STALE: the whole stretch so far, of which these reads are the latest
- *   ended     UNANSWERED: the wait is over
- *   custom_text  EXEC: what runs, as a shell would take it.  WORK APP_JOB: a struct work_line.
- *             EXIT ACTION
- *             MANAGER SERVER: its last words, or the reason.  SEARCHED: the line that was found.
- *             SETTING: NAME=VALUE.  VERSION: such as "Redis 7.0.15".  COMPARED: why it failed.
- *             SERVER_EXIT: a line of its log.  LOG: a struct logged_line.
- *             APP_EXIT CLIENT_EXIT: its last words.  APP_STATUS: a struct app_status
- *   custom_name  WORK: the lock, which is what the group `lock` has matched.  ACTION: its name.
- *             APP_STATUS: a pooler among its processes.  LOG: the file of rules that matched
+ * - node: see client_of_node().
+ * - span_from_us, span_until_us: the first and last write for ACKNOWLEDGED, LOST, MISSING_WRITES
+ *   and SERVED; the whole stale interval so far for STALE.  For STORE_WAIT, the span ends at t_us.
+ * - ended: for STORE_WAIT, the wait is over.
+ * - custom_name: the lock for WORK, the action for ACTION, a pooler process for APP_STATUS, and the
+ *   matching rules file for LOG.
+ * - custom_text, by kind:
+ *
+ *     EXEC                        the shell command
+ *     WORK APP_JOB                a struct work_line
+ *     EXIT APP_EXIT CLIENT_EXIT   the stderr tail
+ *     ACTION MANAGER SERVER       the stderr tail, or the reason
+ *     SERVER_EXIT SEARCHED        a log line
+ *     SETTING                     NAME=VALUE
+ *     VERSION                     such as "Redis 7.0.15"
+ *     COMPARED                    the reason for a failure
+ *     LOG                         a struct logged_line
+ *     APP_STATUS                  a struct app_status
  */
 struct system_event {
     union {
-        int64_t requested_us;     /* SERVED, unless lost: when its last write was asked for */
-        int64_t checked_until_us; /* READ: the writes up to then were checked */
+        int64_t requested_us;     /* SERVED, unless lost: request time of the last write */
+        int64_t checked_until_us; /* READ: writes up to this time were checked */
         int64_t printed_us;       /* WORK EXIT APP_*: when it happened, shortly before t_us */
-        uint32_t action_status;   /* ACTION MANAGER SERVER: as a shell reports an exit */
+        uint32_t action_status;   /* ACTION MANAGER SERVER: shell exit status */
         struct {
-            uint32_t missing_count, extra_count; /* COMPARED: against the leader's write_count */
+            /* COMPARED: relative to the leader's write_count. */
+            uint32_t missing_count, extra_count;
         };
         struct {
             uint32_t line_key, min_lines; /* LOG: as in struct line_match */
         };
     };
     union {
-        uint32_t write_count;   /* ACKNOWLEDGED LOST LACKS SERVED REPEATED: how many writes */
-        uint32_t read_count;    /* STALE: how many reads.  READ: the lookups answered so far */
-        uint32_t merged_lines;  /* WORK: further lines just before it, which have no event */
-        uint32_t process_count; /* MANAGER SERVER: how many were killed or paused */
-        uint32_t app_count;     /* APP_SERVED APP_ERROR: how many, up to printed_us */
-        uint32_t job_number;    /* APP_JOB: among those that have begun, from 1; else 0 */
-        uint32_t line_count;    /* LOG: how many such lines, of which this is the first */
-        uint32_t impact_count;  /* IMPACT: how many, since the last such event of the node */
+        uint32_t write_count;   /* ACKNOWLEDGED LOST MISSING_WRITES SERVED REPEATED */
+        uint32_t read_count;    /* STALE: stale reads.  READ: completed lookups so far */
+        uint32_t merged_lines;  /* WORK: preceding lines merged into this event */
+        uint32_t process_count; /* MANAGER SERVER: processes killed or paused */
+        uint32_t app_count;     /* APP_SERVED APP_ERROR: successes or errors up to printed_us */
+        uint32_t job_number;    /* APP_JOB: in order of start, from 1; 0 if never begun */
+        uint32_t line_count;    /* LOG: similar lines, of which this is the first */
+        uint32_t impact_count;  /* IMPACT: since the node's last such event */
     };
     union {
-        struct node_set readers;     /* READ: the nodes that have read; none if nothing is stored */
-        uint8_t server;              /* STALE: it answered, or NODE_NONE */
-        uint8_t app_source;          /* APP_* but APP_STATUS: a process, or APP_REQUESTS */
-        struct node_set finished_by; /* WORK: the copies that have finished its job before */
+        struct node_set readers;     /* READ: nodes that read; empty if nothing is stored */
+        uint8_t server;              /* STALE: the node that replied, or NODE_NONE */
+        uint8_t app_source;          /* APP_* except APP_STATUS: a process, or APP_REQUESTS */
+        struct node_set finished_by; /* WORK: instances that finished this job before */
         uint8_t peer;                /* LOG: the node that the line is about, or NODE_NONE */
-        uint8_t fenced_by;           /* FENCE: the node that has asked for it */
+        uint8_t fenced_by;           /* FENCE: the requesting node */
     };
     union {
-        bool is_lost;              /* SERVED: these writes, which were reported before, are lost */
-        bool is_of_request;        /* APP_STATUS: the error is that of --request */
+        bool is_lost;              /* SERVED: these previously reported writes are lost */
+        bool is_of_request;        /* APP_STATUS: the error comes from --request */
         uint8_t work_kind;         /* WORK APP_JOB: enum work_kind */
         uint8_t impact;            /* IMPACT: enum impact */
-        uint8_t exit_status;       /* EXIT and *_EXIT: as a shell reports it */
+        uint8_t exit_status;       /* EXIT and *_EXIT: shell exit status */
         uint8_t comparison_result; /* COMPARED: enum comparison_result */
         uint8_t search_result;     /* SEARCHED: enum search_result */
         uint8_t match_class;       /* LOG: enum match_class */
@@ -139,12 +146,12 @@ PRIVATE_DATA_FITS(struct system_event, struct event);
 
 enum { WORK_TEXT_BYTES = 160, WORK_JOB_BYTES = 56 };
 
-/* The custom_text of a SYSTEM_EVENT_WORK.  A group that has matched nothing is "".  A value that
- * cannot be kept as it is ends with a hash of the whole, so different values stay different. */
+/* The custom_text of a SYSTEM_EVENT_WORK.  An unmatched group is "".  A value that cannot be stored
+ * verbatim ends with a hash of the original, so distinct values stay distinct. */
 struct work_line {
-    char text[WORK_TEXT_BYTES]; /* how the line begins */
+    char text[WORK_TEXT_BYTES]; /* start of the line */
     char job[WORK_JOB_BYTES];
-    char token[EVENT_WORD_BYTES]; /* as it was printed, for text_parse_uint() */
+    char token[EVENT_WORD_BYTES]; /* as printed; parse with text_parse_uint() */
 };
 _Static_assert(sizeof(struct work_line) <= EVENT_TEXT_BYTES, "it lies in own_text");
 #define work_line(event)                                                                           \
@@ -155,8 +162,8 @@ enum { APP_LINE_BYTES = 160 };
 
 /* The custom_text of a SYSTEM_EVENT_APP_STATUS.  Both texts are untrusted, and may be "". */
 struct app_status {
-    char error[APP_LINE_BYTES];      /* a line that keeps coming */
-    char oldest_job[WORK_JOB_BYTES]; /* of those that have begun and not ended */
+    char error[APP_LINE_BYTES];      /* a recurring error line */
+    char oldest_job[WORK_JOB_BYTES]; /* oldest unfinished job */
     struct app_connections connections;
 };
 _Static_assert(sizeof(struct app_status) <= EVENT_TEXT_BYTES, "it lies in own_text");
@@ -174,12 +181,11 @@ _Static_assert(sizeof(struct logged_line) <= EVENT_TEXT_BYTES, "it lies in own_t
     ((__typeof__(PRIVATE_DATA_POINTER(struct logged_line, (event)->private_data)))(event)          \
          ->custom_text)
 
-/* Returns which of these an event of such a run is. */
 static inline enum system_event_kind system_event_kind(const struct event *event) {
     if (event->kind != EVENT_CUSTOM)
         return SYSTEM_EVENT_NONE;
     return (enum system_event_kind)(event->custom_info - system_events);
 }
 
-/* Sets *out to an event of this kind whose other members are zero. */
+/* Initializes *out as an event of this kind, with all other members zero. */
 void system_event_make(struct event *out, int64_t t_us, enum system_event_kind kind, uint8_t node);

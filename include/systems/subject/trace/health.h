@@ -1,8 +1,9 @@
-/* The definition of a healthy member, for `survey`, `expect ready` and the final check of a run.
+/* Defines a healthy member, for `survey`, `expect ready` and the final check of a run.
  *
  * A member is healthy if its role is ready, its server and manager run, and it has the leader's
- * data.  The last part needs a comparison, which health_compare_command() requests.  Everything
- * here is computed from events, so a trace gives the same answers as its run. */
+ * data.  The last part needs a comparison, which health_compare_command() requests.  Everything is
+ * computed from events, so a trace gives the same results as its run.
+ */
 #pragma once
 
 #include <stdbool.h>
@@ -18,7 +19,7 @@
 
 /* Errors that continue for this long while other clients are served are not due to machine load. */
 #define HEALTH_PERSISTENT_US (10 * US_PER_S)
-/* The role of a node on which the system waits for its own timer to retry a failover. */
+/* The role of a node that is waiting for the system's timer to retry a failover. */
 #define ROLE_NAME_BACKOFF "backoff"
 enum { HEALTH_REASON_BYTES = 176 };
 
@@ -27,7 +28,7 @@ enum comparison_result {
     COMPARISON_PENDING, /* none yet, or the member's role has changed since it matched */
     COMPARISON_EQUAL,
     COMPARISON_IN_SYNC, /* according to the system's own replication status */
-    COMPARISON_NO_DATA, /* it is not meant to hold the clients' writes */
+    COMPARISON_NO_DATA, /* the member is not expected to hold the clients' writes */
     COMPARISON_DIFFERENT,
     COMPARISON_FAILED, /* the verb `replica` failed */
     COMPARISON_RESULT_COUNT
@@ -43,66 +44,65 @@ enum health_method { HEALTH_BY_ROLE, HEALTH_BY_LOCAL_READ, HEALTH_BY_STATUS, HEA
 extern const char *const health_method_names[HEALTH_METHOD_COUNT];
 
 struct member_health {
-    /* Its latest comparison. */
+    /* The latest comparison. */
     enum comparison_result result;
     enum health_method method;
     int64_t requested_us;
-    uint32_t compared;       /* the leader's writes */
-    uint32_t missing, extra; /* a write that is stored once too often counts as extra */
+    uint32_t compared;       /* number of writes on the leader */
+    uint32_t missing, extra; /* a duplicated write counts as extra */
 
     uint32_t failures; /* consecutive comparisons that showed no progress */
     int64_t failing_since_us;
 
-    uint32_t exits; /* of its server, since that last reported a role */
+    uint32_t exits; /* server exits since the last reported role */
     uint8_t exit_status;
     char reason[HEALTH_REASON_BYTES]; /* of the last exit or failed comparison; untrusted */
 };
 
-/* Part of the state. */
 struct health {
     bool compares_data;   /* otherwise all members are checked by role only */
-    int64_t requested_us; /* of the latest comparison; 0: there was none */
+    int64_t requested_us; /* time of the latest comparison; 0: none */
     int64_t backoff_us;   /* the last time at which a node had the role `backoff`, or 0 */
     struct member_health member[NODES_MAX];
 };
 
-/* Folds any event, after the common part of the state has. */
+/* Applies an event.  Call after the common state has applied it. */
 void health_fold(struct state *state, const struct event *event);
 
-/* Returns the command that starts a comparison of all members with the leader.  Those that differ,
- * are down or change their role are retried until they match, so submit it once: a second one
- * starts over.  It is not a fault, and does nothing in a run without data to compare. */
+/* Returns the command that starts comparing all members with the leader.  Members that differ, are
+ * down or change roles are retried until they match, so submit it only once; a second command
+ * starts over.  It is not a fault, and does nothing if the run has no data to compare. */
 struct command health_compare_command(void);
 
-/* Can a member with this role hold data?  A witness or a spare cannot. */
+/* Returns true if a member with this role can hold data, unlike a witness or a spare. */
 bool health_role_holds_data(const char *role);
 
-/* Returns the nodes of `nodes` whose role is not ready, or whose server or manager does not run. */
+/* Returns the subset of `nodes` whose role is not ready, or whose server or manager does not
+ * run. */
 struct node_set health_unready(const struct state *state, struct node_set nodes, int64_t now_us);
-/* Returns the nodes of `nodes` that are not healthy.  Only a comparison that was requested at or
- * after since_us counts. */
+/* Returns the unhealthy subset of `nodes`.  Only comparisons requested at or after since_us
+ * count. */
 struct node_set health_unhealthy(const struct state *state, struct node_set nodes, int64_t since_us,
                                  int64_t now_us);
 
-/* Returns a pointer into the state. */
 const struct member_health *health_of(const struct state *state, uint8_t node);
 /* Returns the nodes whose server has exited and is still down, or keeps exiting. */
 struct node_set health_exited(const struct state *state);
-/* Returns the nodes whose bad health machine load cannot explain: those of health_exited(), and
- * those whose comparisons keep failing without progress while clients are served. */
+/* Returns the unhealthy nodes that machine load cannot explain: those of health_exited(), and those
+ * whose comparisons keep failing without progress while clients are served. */
 struct node_set health_broken(const struct state *state, int64_t now_us);
-/* Has this client gone unserved for HEALTH_PERSISTENT_US in which one on the majority side had no
- * pause? */
+/* Returns true if `client` went unserved for HEALTH_PERSISTENT_US while a client on the majority
+ * side was served without a gap. */
 bool health_client_is_starved(const struct state *state, uint8_t client);
 
-/* Returns by how much a wait that began at from_us is extended, because the system has shown that
- * it will retry.  It is at most the system's delay for that, and 0 under --set patience. */
+/* Returns the extension of a wait that began at from_us, granted because the system is backing off
+ * before a retry.  It is at most the system's retry delay, and 0 with --set wait-timeout. */
 int64_t health_backoff_extension_us(const struct state *state, const struct trace_header *header,
                                     int64_t from_us);
 
-/* Adds why a node of health_unhealthy() is in it: "C lacks 212 of the leader's 212 writes". */
+/* Appends why a node is unhealthy: "C is missing 212 of the leader's 212 writes". */
 void health_describe(const struct state *state, uint8_t node, int64_t now_us, struct text *out);
-/* Adds how the members were checked, unless that was by local reads or not at all. */
+/* Appends how the members were checked, unless by local reads or not at all. */
 void health_describe_method(const struct health *self, struct text *out);
 /* Describes a SYSTEM_EVENT_COMPARED or SYSTEM_EVENT_SERVER_EXIT. */
 void health_describe_event(const struct event *event, struct text *out);

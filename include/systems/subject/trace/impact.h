@@ -1,7 +1,8 @@
-/* What the faults of a real system have done: the proof that they happened.
+/* Counts the effects of faults on a real system, as proof that they were injected.
  *
- * A cut link that carried no packet, or a hung disk that nobody wrote to, has tested nothing.  So
- * whoever carries out a fault counts what it touches, and the counts become events. */
+ * A cut link that carried no packet, or a hung disk that was never written to, has tested nothing.
+ * So each fault injector counts the affected operations, and the counts become events.
+ */
 #pragma once
 
 #include <stdbool.h>
@@ -11,8 +12,8 @@
 
 struct event;
 
-/* symbol, name in a trace, what is counted, what happened to it.  Those of STOP, PAUSE, START and
- * FENCE events come first; the others are in events of the kind SYSTEM_EVENT_IMPACT. */
+/* X(symbol, name in a trace, noun, verb).  The first impacts are derived from STOP, PAUSE, START
+ * and FENCE events; the others are carried by SYSTEM_EVENT_IMPACT. */
 #define IMPACTS(X)                                                                                 \
     X(NODES_STOPPED, "nodes-stopped", "node", "stopped")                                           \
     X(NODES_PAUSED, "nodes-paused", "node", "paused")                                              \
@@ -37,17 +38,18 @@ enum impact {
 
 extern const char *const impact_names[IMPACT_COUNT];
 
-/* Sums of impacts; it begins as zeroes. */
+/* Totals per impact.  Zero-initialize before use. */
 struct impacts {
     uint64_t count[IMPACT_COUNT];
 };
 
 /* Returns the impact that has this name in a trace, or IMPACT_COUNT. */
 enum impact impact_by_name(const char *name);
-/* Writes "1,204 packets dropped". */
+/* Appends a text such as "1,204 packets dropped". */
 void impact_describe(enum impact impact, uint64_t count, struct text *out);
 
-/* Adds what an event tells.  `began_empty`: its node's latest start was with a wiped disk. */
+/* Adds the impact of an event.  began_empty is true if the node's latest start was with a wiped
+ * disk. */
 void impacts_event(struct impacts *self, const struct event *event, bool began_empty);
-/* Writes those that are above 0: "1 carrier lost, 1,204 packets dropped". */
+/* Appends the nonzero totals: "1 carrier lost, 1,204 packets dropped". */
 void impacts_describe(const struct impacts *self, struct text *out);

@@ -1,4 +1,5 @@
-/* The faults for which a service may skip a job.  A graceful shutdown of a copy is none. */
+/* Tracks the faults that exempt a service from running a job.  A graceful shutdown of an instance
+ * is not such a fault. */
 #pragma once
 
 #include <stdbool.h>
@@ -18,43 +19,43 @@ enum exemption_kind {
 
 struct job_exemption {
     enum exemption_kind kind;
-    int64_t until_us; /* the end of its fault, or TIME_NEVER */
+    int64_t until_us; /* end of the fault, or TIME_NEVER */
 };
 
-/* What concerns all schedules.  It begins as zeroes. */
+/* The faults that affect all schedules.  Zero-initialize before use. */
 struct job_faults {
-    struct node_set faulted; /* the copies that are killed, crashed, paused or cut off */
-    struct node_set healthy; /* the others that run */
-    struct job_exemption of_instance[NODES_MAX]; /* the last time that each was struck */
+    struct node_set faulted; /* instances that are killed, crashed, paused or partitioned */
+    struct node_set healthy; /* the other running instances */
+    struct job_exemption of_instance[NODES_MAX]; /* the last fault of each instance */
     bool is_store_unavailable;
-    int64_t step_us; /* the most by which a clock has been wrong */
+    int64_t step_us; /* largest clock offset so far */
     struct job_exemption clock;
 };
 
-/* Who runs the jobs of one schedule, and what has kept it from that.  It begins as zeroes. */
+/* The instance that runs a schedule's jobs, and its exemptions.  Zero-initialize before use. */
 struct job_holder {
-    uint8_t node;    /* it has begun the last job */
-    uint32_t streak; /* and so many in a row */
+    uint8_t node;    /* began the last job */
+    uint32_t streak; /* consecutive jobs begun by `node` */
     struct job_exemption current;
-    struct job_exemption others; /* the last fault of any copy, whose turn it may have been */
+    struct job_exemption others; /* last fault of any instance, which may have been next to run */
 };
 
-/* Takes in the faults that the state shows.  `command` has just been applied, or is NULL.  Returns
- * the copies that are struck at this moment, and were not before. */
+/* Updates the faults from `state`.  `command` has just been applied, or is NULL.  Returns the newly
+ * affected instances. */
 struct node_set job_faults_update(struct job_faults *self, const struct state *state,
                                   const struct command *command);
 
-/* This copy begins a job. */
+/* Records that `node` begins a job. */
 void job_holder_set(struct job_holder *self, uint8_t node);
-/* Call this after job_faults_update(), with what that has returned. */
+/* Updates the holder's exemptions.  Call after job_faults_update(), passing its result. */
 void job_holder_update(struct job_holder *self, const struct job_faults *faults,
                        struct node_set newly_faulted, int64_t now_us);
-/* These copies are shut down.  Faults that were over by the job at worked_us excuse nothing more.
- */
+/* Records a graceful shutdown of `instances`.  Clears the exemptions that ended by worked_us, the
+ * time of the last job. */
 void job_holder_shut_down(struct job_holder *self, struct node_set instances, int64_t worked_us);
-/* Returns the excuse that ends last. */
+/* Returns the exemption that ends last. */
 struct job_exemption job_holder_exemption(const struct job_holder *self,
                                           const struct job_faults *faults);
-/* The same for a job that this copy has begun. */
+/* Returns the exemption that ends last for a job begun by `node`. */
 struct job_exemption job_holder_exemption_of(const struct job_holder *self,
                                              const struct job_faults *faults, uint8_t node);

@@ -1,4 +1,4 @@
-/* The time for which a job was scheduled, if its name tells that. */
+/* Extracts the scheduled time of a job from its name. */
 #pragma once
 
 #include <stdbool.h>
@@ -6,10 +6,10 @@
 
 struct job_timestamp {
     bool is_known;
-    int64_t time_us; /* since 1970 or since midnight, so only differences mean anything */
-    int64_t unit_us; /* the name is the number time_us / unit_us; 0: it is something else */
+    int64_t time_us; /* since 1970 or since midnight, so only differences are meaningful */
+    int64_t unit_us; /* the name is the number time_us / unit_us; 0 if it is not a number */
 };
 
-/* Reads a time of day in the name, as in "2027-01-02T03:40:00Z", or a number at its end that is the
- * Unix time in periods, seconds or milliseconds.  Other numbers may have gaps that mean nothing. */
+/* Parses a time of day in `name`, as in "2027-01-02T03:40:00Z", or a trailing Unix time in periods,
+ * seconds or milliseconds.  Other numbers are ignored, because gaps in them may be meaningless. */
 struct job_timestamp job_timestamp_of(const char *name, int64_t every_us);

@@ -1,9 +1,10 @@
-/* The jobs of a service whose pattern has the group `job`: which were repeated, and which skipped.
+/* Detects repeated and skipped jobs of a service whose pattern has the group `job`.
  *
- * A job is repeated if it is finished again.  With --every, one is skipped if its period passes
- * without a new job, or if it is begun and not finished.  Either can be caught up for a while. Each
- * lock has a schedule of its own.  An application's repeated jobs are counted here, too.  Times are
- * cluster time.  Copy a struct jobs with `=`. */
+ * A job is repeated if it finishes more than once.  With --every, a job is skipped if its period
+ * passes without a new job, or if it begins and never finishes; both can be caught up for a limited
+ * time.  Each lock has its own schedule.  An application's repeated jobs are also counted here.
+ * Times are cluster time.  A struct jobs can be copied by assignment.
+ */
 #pragma once
 
 #include <stdbool.h>
@@ -19,7 +20,7 @@
 #include "systems/subject/trace/work.h"
 
 enum {
-    JOBS_REMEMBERED = 100000, /* a repetition after more other jobs than this is not seen */
+    JOBS_REMEMBERED = 100000, /* repeats further apart than this are not detected */
     JOB_REPEATS_MAX = 5,
     JOB_SKIPS_MAX = 24,
 };
@@ -30,71 +31,71 @@ struct job_id {
 
 struct job_repeat {
     struct job_id job;
-    struct node_set nodes; /* that have finished it */
-    uint32_t times;        /* at least 2 */
+    struct node_set nodes;
+    uint32_t times; /* at least 2 */
 };
 
-/* Periods in a row that have no job, or one job that is not finished. */
+/* Consecutive periods without a job, or a single unfinished job. */
 struct job_skip {
-    struct job_id job; /* the last one before these periods, or the unfinished one */
-    uint8_t node;      /* the copy that ran that job */
+    struct job_id job; /* the last job before these periods, or the unfinished job */
+    uint8_t node;      /* the instance that ran `job` */
     uint8_t lock;
-    uint8_t exemption;              /* enum exemption_kind */
-    bool is_ongoing;                /* no job has begun since these periods */
-    bool may_run;                   /* the unfinished job has only outlasted a later one */
-    uint32_t failure_number;        /* numbers those that have failed the run, from 1; else 0 */
-    int64_t periods;                /* 0: it is an unfinished job */
-    int64_t count;                  /* of the jobs that have not been caught up */
-    int64_t from_us;                /* when the first was due, or the unfinished job was left */
-    int64_t deadline_us;            /* for catching up */
-    struct job_timestamp timestamp; /* of the first */
+    uint8_t exemption; /* enum exemption_kind */
+    bool is_ongoing;   /* no job has begun since these periods */
+    bool may_run; /* the unfinished job may still be running: a later job merely finished first */
+    uint32_t failure_number; /* from 1 among the skips that failed the run; otherwise 0 */
+    int64_t periods;         /* 0 for an unfinished job */
+    int64_t count;           /* jobs not yet caught up */
+    int64_t from_us;         /* when the first job was due, or the unfinished job was abandoned */
+    int64_t deadline_us;     /* for catching up */
+    struct job_timestamp timestamp; /* of the first skipped job */
 };
 
 struct job_schedule {
-    struct job_id last;             /* the job that was begun last */
-    int64_t last_us;                /* and when */
+    struct job_id last;             /* most recently begun job */
+    int64_t last_us;                /* its start time */
     int64_t due_us;                 /* of the next job; TIME_NEVER before the first */
-    struct job_timestamp timestamp; /* that the next job should have */
+    struct job_timestamp timestamp; /* expected in the name of the next job */
     struct job_holder holder;
 };
 
 struct jobs {
-    int64_t every_us; /* 0: skipped jobs are not looked for */
-    int64_t grace_us; /* how long a service that runs has to catch up, or to get over a fault */
-    int64_t ready_us; /* no job is missed before all copies have started; TIME_NEVER until then */
-    int64_t now_us;   /* all is decided up to here */
-    int64_t finished, repeated;                /* different jobs */
-    int64_t skipped;                           /* those that have failed or are excused */
+    int64_t every_us; /* 0: skipped jobs are not detected */
+    int64_t grace_us; /* time allowed to catch up or to recover from a fault */
+    int64_t ready_us; /* when all instances had started, or TIME_NEVER; no job is due earlier */
+    int64_t now_us;   /* processed up to this time */
+    int64_t finished, repeated;                /* distinct jobs */
+    int64_t skipped;                           /* failed or exempt */
     struct job_repeat repeat[JOB_REPEATS_MAX]; /* the first ones */
     struct job_skip first_failure;             /* its count is 0 if there is none */
     uint32_t failures;
-    int64_t unlisted; /* missed periods that lacked room below; they count with the next failure */
+    int64_t unlisted; /* missed periods evicted from `skip`; counted with the next failure */
     int skip_count;
     struct job_skip skip[JOB_SKIPS_MAX]; /* the latest, oldest first */
-    uint32_t last_suspect_number;        /* of struct open_jobs, as far as they are taken in */
+    uint32_t last_suspect_number;        /* the last one processed; see struct open_jobs */
     struct job_faults faults;
     struct job_schedule schedule[WORK_LOCKS_MAX];
 };
 
-/* No job has begun yet. */
 void jobs_init(struct jobs *self, const struct trace_header *header);
-/* Takes the next event, right after the state's work has. */
+/* Handles the next event.  Call right after work_event(). */
 void jobs_event(struct jobs *self, const struct state *state, const struct event *event);
-/* Takes an event again that may have changed a node or a link, once the whole state has it. */
+/* Updates the exemptions for an event that may have changed a node or link.  Call after the whole
+ * state has applied the event. */
 void jobs_update_faults(struct jobs *self, const struct state *state, const struct event *event);
 
-/* Returns the jobs as they are at now_us if no event comes until then. */
+/* Returns a copy of the jobs advanced to now_us, assuming no further events. */
 struct jobs jobs_at(const struct jobs *self, int64_t now_us);
-/* Returns when time alone can next change them, or TIME_NEVER. */
+/* Returns the next time at which the jobs can change without an event, or TIME_NEVER. */
 int64_t jobs_next_change_us(const struct jobs *self);
-/* Returns until when a run must go on to decide on the jobs that were due by planned_end_us, or
- * TIME_PAST.  Ask again after each event. */
+/* Returns the time until which a run must continue to decide the jobs due by planned_end_us, or
+ * TIME_PAST.  The result can change with each event. */
 int64_t jobs_pending_until_us(const struct jobs *self, int64_t planned_end_us);
 
-/* Does the event finish a job for the second time?  If so, this sets *out. */
+/* Returns true, and sets *out, if the event finishes a job for the second time. */
 bool job_is_repeated(const struct event *event, struct job_repeat *out);
 
-/* Is it among the skipped jobs?  Otherwise it has no excuse, but may still be caught up. */
+/* Returns true if the skip has failed or is exempt.  Otherwise it may still be caught up. */
 static inline bool job_skip_counts(const struct job_skip *self) {
     return self->failure_number > 0 || self->exemption != EXEMPTION_NONE;
 }

@@ -1,9 +1,10 @@
-/* The lines of the servers' logs that a failed or inconclusive run quotes.
+/* Selects the server log lines to quote for a failed or inconclusive run.
  *
- * They come from the phases in which a check failed or stayed undecided, up to that check.  The
- * start-up and the baseline are phases, and each later one begins with the first command after a
- * check.  Everything is computed from events, so a trace has the quotes of its run, and nothing
- * here is read by a check.  assets/manual/results.md states the rules for users. */
+ * A run is divided into phases: startup, baseline, and a new phase at the first fault or repair
+ * after each check.  Quotes come from the phases in which a check failed or was undecided, up to
+ * that check.  Everything is computed from events, so a trace yields the same quotes as its run.
+ * Quotes never affect the verdict.  See assets/manual/results.md.
+ */
 #pragma once
 
 #include <stdbool.h>
@@ -24,20 +25,20 @@ extern const char *const match_class_names[MATCH_CLASS_COUNT];
 struct log_quote {
     int64_t first_us;
     uint32_t key, min_count; /* as in struct line_match */
-    uint32_t count;          /* on `node`, in the phases that failed */
-    uint32_t pending_count;  /* likewise since the last failure, in the current phase */
-    uint8_t node;            /* the first that logged it */
-    struct node_set others;  /* that logged it too */
+    uint32_t count;          /* occurrences on `node` in failed phases */
+    uint32_t pending_count;  /* occurrences in the current phase since the last failure */
+    uint8_t node;            /* first node that logged the line */
+    struct node_set others;  /* other nodes that logged it */
     enum match_class class;
-    bool was_in_start_up; /* it also occurred while the cluster formed, so it may be harmless */
+    bool was_in_start_up; /* also logged during startup, so possibly harmless */
     char rules[EVENT_WORD_BYTES], problem[PROBLEM_NAME_BYTES], text[MATCHED_TEXT_BYTES];
 };
 
-/* The last exit of a server that no command has caused. */
+/* The last unexpected exit of a server. */
 struct quoted_exit {
     int64_t at_us;
-    uint32_t count;                 /* of such exits; 0: there is none */
-    uint8_t status;                 /* as a shell reports it */
+    uint32_t count;                 /* number of such exits */
+    uint8_t status;                 /* shell exit status */
     char error[MATCHED_TEXT_BYTES]; /* untrusted; may be "" */
 };
 
@@ -46,14 +47,14 @@ struct quote_keys {
     uint32_t key[QUOTE_KEYS_MAX];
 };
 
-/* Part of the state.  It begins as zeroes. */
+/* Part of the state.  Zero-initialize before use. */
 struct log_quotes {
     enum { QUOTES_START_UP, QUOTES_BASELINE, QUOTES_FAULTS } phase;
-    bool has_checked;           /* since the phase began */
-    bool has_failed;            /* some check has failed or stayed undecided */
-    bool was_store_unavailable; /* the store of a service had no leader at such a time */
+    bool has_checked;           /* a check has run in this phase */
+    bool has_failed;            /* some check failed or was undecided */
+    bool was_store_unavailable; /* a service's store had no leader at such a check */
     bool was_cut;               /* a link has had a fault */
-    struct node_set stopped;    /* these were down or paused at some time, in whole or in part */
+    struct node_set stopped; /* nodes or their components that were down or paused at some time */
     struct quote_keys start_up, baseline;
 
     int count;
@@ -61,14 +62,14 @@ struct log_quotes {
     struct quoted_exit exit[NODES_MAX];
 };
 
-/* Folds any event, before the subject's other parts of the state do. */
+/* Applies an event.  Call before the other parts of struct system_state are updated. */
 void log_quotes_fold(struct state *state, const struct event *event);
 
-/* Counts the lines of the current phase as those of a failure. */
+/* Marks the current phase as failed, so that its lines are kept. */
 void log_quotes_fail(struct log_quotes *self);
 
-/* Stores the `limit` most relevant lines in `out`, in time order, and returns their number.  No two
- * show the same problem.  The pointers lead into *self.  Requires limit <= QUOTES_SHOWN_MAX. */
+/* Stores the `limit` most relevant lines in `out`, in time order and with distinct problems, and
+ * returns their number.  The pointers refer into *self.  Requires limit <= QUOTES_SHOWN_MAX. */
 int log_quotes_select(const struct log_quotes *self, int limit,
                       const struct log_quote *out[QUOTES_SHOWN_MAX]);
 

@@ -1,8 +1,9 @@
-/* The latest search for a text in the logs of a real system or a service, as its events tell it.
+/* Tracks the latest text search in the logs of a real system or service.
  *
- * Logs are no part of a trace.  So for `expect log` and `expect no log` the player gives the
- * command `search-log`, and the cluster answers with at most one SYSTEM_EVENT_SEARCHED
- * (systems/node/log_scanner.h). There is one search at a time: a new one ends the last. */
+ * Logs are not part of a trace.  For `expect log` and `expect no log`, the runner issues the
+ * command `search-log`, and the cluster responds with at most one SYSTEM_EVENT_SEARCHED
+ * (systems/node/log_scanner.h).  A new search cancels the previous one.
+ */
 #pragma once
 
 #include <stdbool.h>
@@ -13,27 +14,26 @@
 #include "core/trace/event.h"
 
 enum search_result {
-    SEARCH_PENDING,    /* there is no answer yet; no event has this */
+    SEARCH_PENDING,    /* no result yet; never in an event */
     SEARCH_FOUND,      /* the event has the node and the line */
-    SEARCH_ABSENT,     /* not with SEARCH_ONWARD: no line has the text */
-    SEARCH_INCOMPLETE, /* likewise, but a part of that node's log could not be read */
+    SEARCH_ABSENT,     /* no line has the text; never with SEARCH_ONWARD */
+    SEARCH_INCOMPLETE, /* not found, but part of that node's log was unreadable */
     SEARCH_RESULT_COUNT
 };
 
-/* Begin with zeroes. */
+/* Zero-initialize before use. */
 struct log_search {
-    uint64_t number; /* from 1; 0: there has been none */
+    uint64_t number; /* from 1; 0: no search yet */
     char search_text[SEARCH_TEXT_BYTES];
     enum search_result result;
     uint8_t node;
     char line[EVENT_TEXT_BYTES];
 };
 
-/* Takes the command `search-log`. */
+/* Handles the command `search-log`. */
 void log_search_begin(struct log_search *self, const struct command *command);
-/* Takes a SYSTEM_EVENT_SEARCHED. */
+/* Handles a SYSTEM_EVENT_SEARCHED. */
 void log_search_set_result(struct log_search *self, const struct event *event);
-/* Writes the result: "B has logged: +sdown master main". */
+/* Appends the result: "B has logged: +sdown master main". */
 void log_search_describe(const struct log_search *self, struct text *out);
-/* The same for a SYSTEM_EVENT_SEARCHED. */
 void log_search_describe_event(const struct event *event, struct text *out);

@@ -1,4 +1,5 @@
-/* The jobs that copies have begun and not finished.  It begins as zeroes; copy it with `=`. */
+/* Tracks the jobs that service instances have begun but not finished.  Zero-initialize a struct
+ * open_jobs; it can be copied by assignment. */
 #pragma once
 
 #include <stdbool.h>
@@ -12,29 +13,30 @@ enum { OPEN_JOBS_MAX = 32 };
 
 struct open_job {
     char name[WORK_JOB_BYTES];
-    int64_t aborted_us; /* when it was broken off; TIME_NEVER: it runs */
-    bool is_overtaken;  /* its copy has finished a later one, and may have given this one up */
-    bool is_done;       /* another run of it was finished */
+    int64_t aborted_us; /* TIME_NEVER while the job runs */
+    bool is_overtaken;  /* its instance finished a later job, and may have abandoned this one */
+    bool is_done;       /* another execution of this job has finished */
     uint32_t
-        suspect_number; /* numbers those that were broken off or outlasted a later one; else 0 */
+        /* From 1 among jobs that were aborted or outlasted a later job; otherwise 0. */
+        suspect_number;
     uint8_t lock, node;
 };
 
 struct open_jobs {
-    uint32_t last_suspect_number; /* the highest number so far */
+    uint32_t last_suspect_number;
     int count;
-    struct open_job job[OPEN_JOBS_MAX]; /* oldest first; beyond that, the oldest is forgotten */
+    struct open_job job[OPEN_JOBS_MAX]; /* oldest first; the oldest is evicted when full */
 };
 
-/* A copy begins a job under the lock of this number, by this event. */
+/* Records the job that `event` begins under `lock`. */
 void open_jobs_begin(struct open_jobs *self, uint8_t lock, const struct event *event);
-/* It finishes one, which it need not have begun. */
+/* Records that `node` finished a job, which it need not have begun. */
 void open_jobs_finish(struct open_jobs *self, uint8_t lock, uint8_t node, const char *name);
-/* It breaks off all that it runs under the lock. */
+/* Aborts all jobs that `node` runs under `lock`. */
 void open_jobs_abort(struct open_jobs *self, uint8_t lock, uint8_t node, int64_t t_us);
 
-/* Does the copy run a job under the lock that is not overtaken? */
+/* Returns true if `node` runs a job under `lock` that has not been overtaken. */
 bool open_jobs_is_busy(const struct open_jobs *self, uint8_t lock, uint8_t node);
-/* Returns those of the copies that run the same such job as another of them. */
+/* Returns the subset of `instances` that run the same job as another of them. */
 struct node_set open_jobs_overlapping(const struct open_jobs *self, uint8_t lock,
                                       struct node_set instances);

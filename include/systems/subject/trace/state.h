@@ -1,4 +1,4 @@
-/* What a real system or a service adds to the state. */
+/* The state specific to real systems and services. */
 #pragma once
 
 #include <stdbool.h>
@@ -26,10 +26,10 @@
 extern const struct subject_trace system_trace, service_trace;
 
 struct system_node_state {
-    bool has_running_action;            /* an action of its system's file runs in it */
-    bool is_powered_on_by_peer;         /* by another node, since the last `revive` of it */
-    uint8_t fenced_by;                  /* the last node that has fenced it, if any has */
-    uint32_t fence_count;               /* how often it was fenced, also while it was down */
+    bool has_running_action;
+    bool is_powered_on_by_peer;         /* since its last `revive` */
+    uint8_t fenced_by;                  /* the last node that fenced it, if any */
+    uint32_t fence_count;               /* includes fencings while the node was down */
     uint8_t component[COMPONENT_COUNT]; /* enum component_status */
 };
 
@@ -42,10 +42,10 @@ struct system_state {
     char downtime_advice[ADAPTER_ADVICE_BYTES];
     int64_t configured_wait_timeout_us, declared_failover_us;
 
-    struct availability store; /* with has_store: its leaders, their rivalry and their failovers */
+    struct availability store; /* leaders and failovers of the store, if there is one */
     struct system_node_state node[NODES_MAX];
-    struct packet_rules packet_rules; /* of `block`; state.obstructed has their nodes */
-    bool was_firewalled;              /* some node had such a rule, at some time */
+    struct packet_rules packet_rules; /* added by `block`; state.obstructed has their nodes */
+    bool was_firewalled;              /* some node has had such a rule */
     struct writes writes;
     struct health health;
     struct stale_reads stale;
@@ -54,44 +54,47 @@ struct system_state {
     struct server_settings settings;
     struct last_call last_call;
     struct app app;
-    struct work work; /* with has_work */
+    struct work work; /* only with has_work */
     struct tokens tokens;
     struct jobs jobs;
 };
 PRIVATE_DATA_FITS(struct system_state, struct state);
 #define system_state(state) PRIVATE_DATA(struct system_state, state)
 
-/* Are downtime and split brain measured by the work?  A system's own clients know better. */
+/* Returns true if downtime and split brain are measured by work lines.  A real system's clients
+ * take precedence. */
 bool state_is_measured_by_work(const struct state *state);
 
-/* Returns P.  Once the cluster has started, it follows the settings that the nodes have reported.
- */
+/* Returns the expected failover time (P in scenarios).  After startup, it reflects the settings
+ * that the nodes have reported. */
 static inline int64_t state_failover_us(const struct state *state) {
     return state->elect.timers.vote_timeout_us;
 }
 
-/* Returns how long a failover or a recovery may take: --set patience, or else 4 P and 30 s. */
+/* Returns how long a failover or recovery may take: --set wait-timeout, or else four failover times
+ * plus 30 s. */
 int64_t state_deadline_us(const struct state *state);
 
-/* The nodes in which an action runs. */
+/* Returns the nodes on which an action is running. */
 struct node_set state_nodes_with_action(const struct state *state);
-/* Is a SYSTEM_EVENT_SERVER_EXIT no more than the effect of a fault or an action? */
+/* Returns true if a SYSTEM_EVENT_SERVER_EXIT was caused by a fault or an action. */
 bool state_exit_is_expected(const struct state *state, const struct event *event);
-/* The longest time since from_us in which the clients of a real system could not write. */
+/* Returns the longest time since from_us in which the clients could not write. */
 struct outage state_write_outage(const struct state *state, int64_t from_us, int64_t now_us);
 
-/* Who leads the system's nodes.  In a service these are not the leaders of the run. */
+/* Returns the leadership of the system nodes.  For a service, that is the store's leadership. */
 const struct availability *state_system_leaders(const struct state *state);
 
-/* The nodes of a service's store. */
+/* Returns the nodes of a service's store. */
 static inline struct node_set state_store(const struct state *state) {
     return state->voters.by_status[VOTER_STATUS_STORE];
 }
 
-/* The nodes that are not of the store: the copies of a service. */
+/* Returns the nodes outside the store: the instances of a service. */
 static inline struct node_set state_instances(const struct state *state) {
     return set_minus(set_all(state->elect.nodes), state_store(state));
 }
 
-/* Is there a store, of which no node that is awake and open to the copies leads? */
+/* Returns true if there is a store, but it has no running leader that accepts the instances'
+ * packets. */
 bool state_store_is_unavailable(const struct state *state);

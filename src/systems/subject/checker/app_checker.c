@@ -1,4 +1,5 @@
-/* Each outage of the application is reported at most once for each of its two limits. */
+/* Checks the application's outages against the recovery deadline and --max-downtime.  Each outage
+ * is reported at most once per limit. */
 #include "systems/subject/checker/app_checker.h"
 
 #include "core/base/node.h"
@@ -14,7 +15,7 @@
 #include "systems/subject/trace/health.h"
 #include "systems/subject/trace/state.h"
 
-#define EVENTS_LAG_US (5 * US_PER_S) /* the events that show a missed limit have come by then */
+#define EVENTS_LAG_US (5 * US_PER_S) /* maximum delay of the events that show a missed limit */
 enum { JOB_TIMEOUTS_MAX = 5 };
 
 static const struct app *app_of(const struct monitor *monitor) {
@@ -49,7 +50,7 @@ void app_checker_event(struct monitor *monitor, const struct event *event, enum 
 struct timed_failure app_checker_timed_failure(const struct monitor *monitor) {
     const struct app *app = app_of(monitor);
     const struct app_outage *last = &app->last;
-    /* A slow machine makes an application wait, and would slow down our own clients as well. */
+    /* Machine load causes delays but no errors, and would slow down the built-in clients too. */
     if (last->evidence.error[0] != '\0' &&
         (last->is_overdue || last->lag_us >= HEALTH_PERSISTENT_US))
         return TIMED_FAILURE_CERTAIN;
@@ -59,7 +60,7 @@ struct timed_failure app_checker_timed_failure(const struct monitor *monitor) {
     if (last->symptom != APP_SYMPTOM_SLOW)
         return failure;
 
-    /* To explain a low throughput, the waiting need only make up for what is missing of it. */
+    /* To explain low throughput, scheduling delays only need to cover the shortfall. */
     const struct app_window before = app_baseline_total(&app->baseline);
     const double share = app_window_throughput(&last->totals) / app_window_throughput(&before);
     const double missing = 1 - share * 100 / APP_MIN_PERCENT;
@@ -78,7 +79,7 @@ int64_t app_checker_pending_until_us(const struct monitor *monitor, int64_t plan
         set_is_empty(state_running(&monitor->state)))
         return TIME_PAST;
 
-    /* Each change of a role, and each end of an awaited job, begins the wait for jobs again. */
+    /* Each role change and each completion of an awaited job restarts the wait for jobs. */
     const int64_t latest_us = time_plus(time_plus(planned_end_us, app->limit_us),
                                         JOB_TIMEOUTS_MAX * app->jobs.timeout_us);
     const int64_t jobs_us = time_min(app->jobs.deadline_us, latest_us);
@@ -87,7 +88,7 @@ int64_t app_checker_pending_until_us(const struct monitor *monitor, int64_t plan
     if (app->condition == APP_RECOVERED && app->served_us > planned_end_us)
         return TIME_PAST;
 
-    /* A cluster that comes and goes must not keep the run going. */
+    /* A flapping cluster must not extend the run indefinitely. */
     const int64_t from_us = time_max(planned_end_us, app->has_jobs ? jobs_us : 0);
     const int64_t last_us =
         app_deadline_us(app, time_plus(from_us, monitor->state.wait_timeout_us));

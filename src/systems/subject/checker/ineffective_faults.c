@@ -1,7 +1,6 @@
-/* Keeps each fault of a disk or a link until an impact is counted that may be its own.  Counts are
- * by node, so where faults overlap, one of them can pass for having touched something.  No fault
- * that has done so is ever called idle.  For a blocked port, any packet that is dropped later
- * counts. */
+/* Tracks each disk or link fault until a matching impact is counted.  Impacts are counted per node,
+ * so with overlapping faults an ineffective one can go undetected; an effective fault is never
+ * reported.  For a blocked port, any later dropped packet counts. */
 #include "systems/subject/checker/ineffective_faults.h"
 
 #include "core/base/node.h"
@@ -15,7 +14,7 @@
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/impact.h"
 
-#define COUNT_LAG_US (1500 * US_PER_MS) /* impacts become events only once a second */
+#define COUNT_LAG_US (1500 * US_PER_MS) /* impacts are reported only once a second */
 
 static void begin_fault(struct ineffective_faults *self, const struct event *event,
                         enum fault_resource target, struct node_set nodes) {
@@ -30,7 +29,7 @@ static void begin_fault(struct ineffective_faults *self, const struct event *eve
     command_print(&event->command, &command);
 }
 
-/* Ends those faults of one kind whose nodes are all among the `repaired`. */
+/* Ends the faults on `target` whose nodes have all been repaired. */
 static void end_faults(struct ineffective_faults *self, enum fault_resource target,
                        struct node_set repaired, int64_t t_us) {
     for (struct ineffective_fault *fault = self->fault; fault < self->fault + self->count;
@@ -65,7 +64,7 @@ static void on_links(struct ineffective_faults *self, const struct cuts *before,
     begin_fault(self, event, RESOURCE_LINK, affected);
 }
 
-/* Can this SYSTEM_EVENT_IMPACT tell of the fault? */
+/* Returns true if the fault can have caused this SYSTEM_EVENT_IMPACT. */
 static bool is_impact_of(const struct ineffective_fault *fault, const struct event *event) {
     const bool matches = fault->target == RESOURCE_DISK
                              ? system_event(event)->impact == IMPACT_CALLS_HELD ||

@@ -1,5 +1,5 @@
-/* The faults of a real system that have touched nothing, and so have tested nothing: a full disk to
- * which nobody wrote, or a cut link or blocked port that carried no packet.  See
+/* Detects injected faults that had no effect and therefore tested nothing, such as a full disk that
+ * was never written to, or a cut link that carried no packet.  See
  * systems/subject/trace/impact.h. */
 #pragma once
 
@@ -12,23 +12,23 @@
 struct event;
 struct state;
 
-enum { INEFFECTIVE_FAULTS_MAX = 8 }; /* while there are so many, further faults are not followed */
+enum { INEFFECTIVE_FAULTS_MAX = 8 }; /* further faults are not tracked */
 
-/* It begins as zeroes. */
+/* Zero-initialize before use. */
 struct ineffective_faults {
     int count;
     struct ineffective_fault {
-        int64_t from_us, until_us; /* until_us is TIME_NEVER while it lasts */
-        struct node_set nodes;     /* whose disks it strikes, or whose packets it would drop */
+        int64_t from_us, until_us; /* until_us is TIME_NEVER while the fault is active */
+        struct node_set nodes;     /* nodes whose disks or packets are affected */
         enum fault_resource { RESOURCE_DISK, RESOURCE_LINK, RESOURCE_PORT } target;
         char command[48];
-    } fault[INEFFECTIVE_FAULTS_MAX]; /* those without an impact so far, oldest first */
+    } fault[INEFFECTIVE_FAULTS_MAX]; /* faults without an impact so far, oldest first */
 };
 
-/* Takes the next event of a run that counts impacts.  `before` has not folded it yet. */
+/* Handles the next event of a run that counts impacts.  `before` is the state before the event. */
 void ineffective_faults_event(struct ineffective_faults *self, const struct state *before,
                               const struct event *event);
-/* Writes a warning about those that have touched nothing by now_us, if there are any.  A fault that
- * is so young that its counts may still be on their way is left out. */
+/* Appends a warning if any fault has had no impact by now_us.  Skips faults so recent that their
+ * counts may not have been reported yet. */
 void ineffective_faults_describe(const struct ineffective_faults *self, int64_t now_us,
                                  struct text *out);

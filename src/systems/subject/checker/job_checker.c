@@ -1,4 +1,4 @@
-/* systems/subject/trace/jobs.c decides all; this makes violations of it. */
+/* Turns the findings of systems/subject/trace/jobs.c into violations. */
 #include "systems/subject/checker/job_checker.h"
 
 #include "core/base/text.h"

@@ -1,5 +1,5 @@
-/* Checks that no job of a service or an application is finished twice, and that none is skipped
- * without an excuse, or lost. */
+/* Checks that no job of a service or application is finished twice, lost, or skipped without a
+ * fault that explains it. */
 #pragma once
 
 #include <stdbool.h>
@@ -12,7 +12,7 @@
 #include "core/trace/property.h"
 #include "core/trace/summary.h"
 
-/* See `check` in struct property_info. */
+/* These implement `check` of struct property_info. */
 void job_checker_repeated(struct monitor *monitor, const struct event *event,
                           enum property property);
 void job_checker_skipped(struct monitor *monitor, const struct event *event,
@@ -22,8 +22,9 @@ void job_checker_skipped(struct monitor *monitor, const struct event *event,
 void job_checker_check_deadlines(struct monitor *monitor, int64_t now_us);
 /* See monitor_pending_until_us(). */
 int64_t job_checker_pending_until_us(const struct monitor *monitor, int64_t planned_end_us);
-/* Keeps a run from passing in which no job was finished. */
+/* Makes the run inconclusive if no job was finished. */
 void job_checker_unchecked(const struct monitor *monitor, struct unchecked *out);
-/* See `describe_violation` in struct subject_checker. */
+/* Appends a description of a violated job property.  Returns false if there is nothing to
+ * append. */
 bool job_checker_describe_violation(enum property property, const struct summary *summary,
                                     struct text *out);

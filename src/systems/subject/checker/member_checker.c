@@ -19,7 +19,7 @@
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
 
-/* ---- which members ---- */
+/* ---- member selection ---- */
 
 static bool is_link_good(const struct state *state, uint8_t from, uint8_t to) {
     enum { HARMLESS_DELAY_DIVISOR = 20 };
@@ -29,7 +29,6 @@ static bool is_link_good(const struct state *state, uint8_t from, uint8_t to) {
            !packet_rules_exist_between(&system_state(state)->packet_rules, from, to);
 }
 
-/* Returns those of `among` that have good links with the node in both directions. */
 static struct node_set connected_to(const struct state *state, uint8_t node,
                                     struct node_set among) {
     for (uint8_t peer = 0; peer < state->elect.nodes; peer++) {
@@ -40,8 +39,8 @@ static struct node_set connected_to(const struct state *state, uint8_t node,
     return among;
 }
 
-/* Returns the leader and the nodes connected to it on which no fault remains.  Returns none unless
- * there is a single leader, and they are a majority. */
+/* Returns the leader and the fault-free nodes connected to it.  Returns the empty set unless there
+ * is a single leader and these nodes form a majority. */
 static struct node_set leaders_side(const struct monitor *monitor, int64_t now_us) {
     const struct member_check *self = &system_monitor(monitor)->members;
     const struct state *state = &monitor->state;
@@ -77,7 +76,8 @@ static struct node_set members_to_check(const struct monitor *monitor, struct no
     return found;
 }
 
-/* An action can remove its target, or stop a node that works.  On any other node it is a repair. */
+/* An action may remove its target or stop a working node.  On a node that is out of service, it
+ * counts as a repair. */
 static void on_action(struct member_check *self, const struct state *state,
                       const struct command *command) {
     self->retired = set_union(self->retired, command->target);
@@ -111,7 +111,7 @@ static void on_command(struct member_check *self, const struct state *state,
 
 /* ---- the check ---- */
 
-/* Updates who is unhealthy.  Returns false if that cannot be known, for lack of a leader. */
+/* Updates the set of unhealthy members.  Returns false if there is no leader to compare with. */
 static bool update(struct monitor *monitor, int64_t now_us) {
     struct member_check *self = &system_monitor(monitor)->members;
     const struct node_set side = leaders_side(monitor, now_us);
@@ -157,7 +157,7 @@ void member_checker_check_deadlines(struct monitor *monitor, int64_t now_us) {
     if (self->stage != MEMBER_CHECK_WAITING)
         return;
 
-    /* A revived follower that names no leader becomes ready without an event. */
+    /* A revived follower that reports no leader becomes ready without an event. */
     const bool has_leader = update(monitor, time_min(now_us, self->deadline_us));
     int64_t next_check_us = TIME_NEVER;
     (void)recovery_is_ready(&monitor->state, self->unhealthy, now_us, &next_check_us);
@@ -187,7 +187,7 @@ struct timed_failure member_checker_timed_failure(const struct monitor *monitor)
                                     OVERDUE_UNTRACKED);
 }
 
-/* ---- at the end of a run ---- */
+/* ---- end of the run ---- */
 
 /* A run that has failed or given up does not wait for its members. */
 static bool decides_verdict(const struct monitor *monitor) {
@@ -215,7 +215,7 @@ void member_checker_unchecked(const struct monitor *monitor, struct unchecked *o
     if (!is_undecided(monitor) || (out->custom != NULL && out->custom->forbids_pass))
         return;
 
-    /* There is room for one such reason, and this one decides the verdict. */
+    /* Only one subject-specific reason can be stored, and this one decides the verdict. */
     for (enum property i = 0; i < PROPERTY_COUNT; i++) {
         if (out->reason[i] == UNCHECKED_CUSTOM)
             out->reason[i] = UNCHECKED_NONE;

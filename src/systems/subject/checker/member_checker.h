@@ -1,5 +1,5 @@
-/* M1 (healthy members): at the end of a run, each member that is up and connected becomes healthy.
- * The check begins with the command `check-members`. */
+/* Checks the healthy-members property: at the end of a run, each member that is up and connected
+ * becomes healthy.  The command `check-members` starts the check. */
 #pragma once
 
 #include <stdbool.h>
@@ -13,7 +13,7 @@
 #include "core/trace/event.h"
 #include "core/trace/property.h"
 
-/* Part of the monitor; it begins as zeroes. */
+/* Part of the monitor.  Zero-initialize before use. */
 struct member_check {
     enum member_check_stage {
         MEMBER_CHECK_NOT_REQUESTED,
@@ -23,18 +23,18 @@ struct member_check {
         MEMBER_CHECK_INCONCLUSIVE,
     } stage;
     struct node_set nodes, unhealthy;
-    struct node_set retired;   /* an action may have taken them out of service */
-    struct node_set left_down; /* a command has ended their server or manager, without `revive` */
-    struct node_set bad_disks; /* slow ones included */
+    struct node_set retired;   /* possibly taken out of service by an action */
+    struct node_set left_down; /* server or manager was stopped and not revived */
+    struct node_set bad_disks; /* includes slow disks */
     int64_t requested_us;
     int64_t from_us, deadline_us; /* the wait begins once there is a leader */
 };
 
-/* See property_info.check(). */
+/* Implements `check` of struct property_info. */
 void member_checker_event(struct monitor *monitor, const struct event *event,
                           enum property property);
 
-/* These are its parts of the functions in struct subject_checker. */
+/* These implement the healthy-members part of the hooks in struct subject_checker. */
 void member_checker_check_deadlines(struct monitor *monitor, int64_t now_us);
 struct timed_failure member_checker_timed_failure(const struct monitor *monitor);
 int64_t member_checker_pending_until_us(const struct monitor *monitor);

@@ -1,4 +1,4 @@
-/* The rows of the properties that the judges of this folder check. */
+/* Property tables of real systems and services. */
 #include "systems/subject/checker/properties.h"
 
 #include "core/trace/property.h"

@@ -1,4 +1,4 @@
-/* The excuses, warnings and hints of a real system or a service. */
+/* Exemptions, warnings and hints for real systems and services. */
 #include "systems/subject/checker/shared_checker.h"
 
 #include "core/base/node.h"
@@ -13,8 +13,8 @@
 #include "systems/subject/trace/action.h"
 #include "systems/subject/trace/setup.h"
 
-/* A node may rightly exit over a disk that is wiped, full or failing.  It may notice that only
- * after the repair, so it is excused until the next fault. */
+/* A node may legitimately exit when its disk is wiped, full or failing.  It may notice only after
+ * the repair, so it stays exempt until the next fault. */
 static void track_damage(struct monitor *monitor, const struct command *command) {
     struct node_set *bad = &system_monitor(monitor)->bad_disks;
     if (command->kind == COMMAND_DISK) {

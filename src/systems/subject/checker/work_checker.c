@@ -1,4 +1,4 @@
-/* Judges the work: its overlaps add up to at most --overlap, and its tokens rise. */
+/* Checks that overlapping work totals at most --overlap, and that fencing tokens increase. */
 #include "systems/subject/checker/work_checker.h"
 
 #include "core/base/node.h"
@@ -26,15 +26,15 @@
 #include "systems/subject/checker/properties.h"
 #include "systems/subject/trace/writes.h"
 
-enum { SYSTEMATIC_OVERLAPS_MIN = 3 }; /* so many are no accident */
+enum { SYSTEMATIC_OVERLAPS_MIN = 3 }; /* fewer overlaps may be a coincidence */
 
 static int64_t limit_us(const struct monitor *monitor) {
     const int64_t configured_us = monitor->header.programs.overlap_us;
     return configured_us > 0 ? configured_us : WORK_OVERLAP_US;
 }
 
-/* Is most of the work under this lock done by several copies at once?  Short jobs that nothing
- * keeps apart would take hours to add up to the default of --overlap. */
+/* Returns true if most work under this lock is done by several instances concurrently.  Without
+ * this check, short unprotected jobs would take hours to reach the default --overlap. */
 static bool is_lock_ineffective(const struct monitor *monitor, uint8_t lock) {
     const struct work *work = &system_state(&monitor->state)->work;
     if (!work->uses_begin_end || work->groups.has_job || limit_us(monitor) > WORK_OVERLAP_US)
@@ -44,7 +44,7 @@ static bool is_lock_ineffective(const struct monitor *monitor, uint8_t lock) {
            work->lock[lock].split_us > work->lock[lock].busy_us / 2;
 }
 
-/* Has the latest overlap under this lock, or its sum, failed the run already? */
+/* Returns true if the latest overlap under this lock, or its total, was already reported. */
 static bool is_reported(const struct monitor *monitor, uint8_t lock,
                         const struct overlap_sum *sum) {
     const struct reported_sum *last = &system_monitor(monitor)->reported_sum[lock];
@@ -85,11 +85,11 @@ static void check_lock_overlaps(struct monitor *monitor, uint8_t lock, int64_t k
 
 void work_checker_overlaps(struct monitor *monitor, int64_t now_us) {
     const struct work *work = &system_state(&monitor->state)->work;
-    /* An overlap during the start counts, once it is clear that the service can be judged. */
+    /* Overlaps during startup count, but only once the service is ready to be checked. */
     if (work->ready_us == TIME_NEVER || work->overlap_count == 0)
         return;
 
-    /* The line that has ended a belief in time may not have become an event yet. */
+    /* An --ends line printed in time may not have become an event yet. */
     for (uint8_t lock = 0; lock < work->lock_count; lock++)
         check_lock_overlaps(monitor, lock, now_us - WORK_LAG_US);
 }
@@ -112,7 +112,7 @@ void work_checker_begin(struct monitor *monitor) {
         monitor->programs.overlap_us = TIME_NEVER;
 }
 
-/* That no copy works while the store is away is not the service's fault. */
+/* Downtime while the store is unavailable does not count against the service. */
 static void exempt_store_downtime(struct monitor *monitor, int64_t now_us) {
     if (state_store_is_unavailable(&monitor->state))
         monitor->exempt_until_us = TIME_NEVER;
@@ -133,7 +133,7 @@ void work_checker_check_deadlines(struct monitor *monitor, int64_t now_us) {
     work_checker_overlaps(monitor, now_us);
     job_checker_check_deadlines(monitor, now_us);
 
-    /* An outage has lasted for a while when it shows, so O1 (downtime limit) may be due at once. */
+    /* An outage is detected late, so the downtime limit may already be exceeded by then. */
     if (monitor->header.max_downtime_us != 0 && state_is_measured_by_work(state) &&
         state_is_ready(state))
         (void)violations_is_overdue(&monitor->found, state_availability(state, now_us).until_us);
@@ -156,7 +156,7 @@ struct timed_failure work_checker_timed_failure(const struct monitor *monitor,
     return failure;
 }
 
-/* ---- at the end of a run ---- */
+/* ---- end of the run ---- */
 
 int64_t work_checker_pending_until_us(const struct monitor *monitor, int64_t planned_end_us) {
     const struct work *work = &system_state(&monitor->state)->work;

@@ -1,4 +1,5 @@
-/* Judges a service: like a program, and by its work. */
+/* The checker of a service: the checks for programs, plus checks on the work that its instances
+ * print. */
 #pragma once
 
 #include <stdint.h>
@@ -10,22 +11,23 @@
 
 extern const struct subject_checker service_checker_ops;
 
-/* ---- parts of it for a real system; without lines of work they go by the roles alone ---- */
+/* ---- also used for real systems; without work lines these use only the roles ---- */
 
-/* Where work is seen, --overlap limits that, and no longer the claims to lead. */
+/* Initializes the checks.  If the nodes print their work, --overlap limits overlapping work instead
+ * of overlapping leadership claims. */
 void work_checker_begin(struct monitor *monitor);
-/* Reports, once, each sum of overlaps that is too long by now_us. */
+/* Reports each overlap total that exceeds the limit by now_us, once. */
 void work_checker_overlaps(struct monitor *monitor, int64_t now_us);
-/* Checks the deadlines of the roles and of the work. */
+/* Checks the role and work deadlines up to now_us. */
 void work_checker_check_deadlines(struct monitor *monitor, int64_t now_us);
-/* The run goes on for the roles, for reading back, and for an overlap that had begun by
- * planned_end_us.
- */
+/* Returns the time until which a run scheduled to end at planned_end_us must continue to decide the
+ * role checks, the read-back, the jobs and any overlap in progress. */
 int64_t work_checker_pending_until_us(const struct monitor *monitor, int64_t planned_end_us);
-/* Only for a run that has lines of work. */
+/* Returns the interval in which machine load could explain `violation`.  Requires a run with work
+ * lines. */
 struct timed_failure work_checker_timed_failure(const struct monitor *monitor,
                                                 const struct event *violation);
-/* The check of T1 (rising tokens); see struct property_info. */
+/* Checks the rising-tokens property; implements `check` of struct property_info. */
 void work_checker_tokens(struct monitor *monitor, const struct event *event,
                          enum property property);
 #define TOKEN_VIOLATION_TEXT "a fencing token was not higher than all before it"

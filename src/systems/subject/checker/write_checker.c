@@ -1,6 +1,5 @@
-/* Judges W1 (durability): no write that a real system has acknowledged is lost.  Its clients
- * find that out by reading their writes back, which the command `read` asks for.  The same reading
- * shows which earlier reads were stale, for R1 (fresh reads). */
+/* Checks durability: no acknowledged write is lost.  The command `read` makes the clients read
+ * their writes back.  The same read-back shows which earlier reads were stale. */
 #include "systems/subject/checker/write_checker.h"
 
 #include "core/base/node.h"
@@ -32,21 +31,22 @@
 #include "systems/subject/trace/state.h"
 #include "systems/subject/trace/writes.h"
 
-/* Returns for how long two leaders may acknowledge writes.  The default allows for answers that
- * were under way, and arrive late. */
+/* Returns how long two leaders may both acknowledge writes.  The default allows for in-flight
+ * replies that arrive late. */
 static int64_t split_limit_us(const struct monitor *monitor) {
     const int64_t configured_us = monitor->header.programs.overlap_us;
     return configured_us > 0 ? configured_us : US_PER_S;
 }
 
-/* Clients show what two leaders do, so their mere claims have a limit only if one is given. */
+/* The clients detect an actual split brain, so leadership claims are limited only by an explicit
+ * --overlap. */
 static void begin(struct monitor *monitor) {
     work_checker_begin(monitor);
     if (monitor->header.programs.overlap_us == 0)
         monitor->programs.overlap_us = TIME_NEVER;
 }
 
-/* Is a split brain told by the writes?  It is, unless two claims to lead are enough. */
+/* Returns true if split brain is detected from writes, false if two leadership claims suffice. */
 static bool detects_split_by_writes(const struct monitor *monitor) {
     return system_state(&monitor->state)->has_clients &&
            (monitor->programs.overlap_us == TIME_NEVER || monitor->programs.reports_term);
@@ -56,7 +56,8 @@ static struct write_metrics metrics_so_far(const struct monitor *monitor) {
     return writes_metrics(&system_state(&monitor->state)->writes, 0, monitor->state.now_us);
 }
 
-/* Takes the total time of two writers, and returns the part of it that --overlap limits now. */
+/* Given the total time with two writing leaders, returns the part that now counts against
+ * --overlap. */
 static int64_t sum_writers_us(struct monitor *monitor, int64_t total_us) {
     struct system_monitor *checker = system_monitor(monitor);
     if (total_us != checker->summed_us)
@@ -70,7 +71,7 @@ static int64_t sum_writers_us(struct monitor *monitor, int64_t total_us) {
     return overlap_sum_us(&checker->writers);
 }
 
-/* Reports S2 (single leader), once. */
+/* Reports a violation of the single-leader property, once. */
 static void check_writers(struct monitor *monitor) {
     const struct write_metrics metrics = metrics_so_far(monitor);
     const int64_t limit_us = split_limit_us(monitor);
@@ -86,8 +87,8 @@ static void check_writers(struct monitor *monitor) {
     system_monitor(monitor)->has_reported_split = true;
 }
 
-/* An action may replace its node's data at any time while it runs, as a restore does.  Only of
- * `resign` is it known that it does not. */
+/* A running action may replace its node's data, as a restore does.  Only `resign` is known not
+ * to. */
 static void exempt_actions(struct monitor *monitor, const struct event *event) {
     struct node_set *replacing = &system_monitor(monitor)->may_replace_data;
     if (event->node >= NODES_MAX || !state_is_ready(&monitor->state))
@@ -135,7 +136,7 @@ void write_checker_fresh_reads(struct monitor *monitor, const struct event *even
     if (limit_us == 0)
         return;
 
-    /* The stale reads that a reading has shown come just before its READ, and make one
+    /* The stale reads found by a read-back arrive just before its READ event, and form one
      * violation. */
     struct system_monitor *checker = system_monitor(monitor);
     struct stale_interval *worst = &checker->too_stale;
@@ -198,7 +199,8 @@ static struct timed_failure timed_failure_of(const struct monitor *monitor,
     return failure;
 }
 
-/* Have servers exited that the majority needs, or is only the outside client left unserved? */
+/* Returns true if servers needed for a majority have exited, or if only the external client is
+ * unserved. */
 static bool is_outage_certain(const struct state *state) {
     const struct node_set exited = health_exited(state);
     if (!set_is_empty(exited) && !state_is_majority(state, set_minus(state_running(state), exited)))
@@ -212,12 +214,12 @@ static void check_deadlines(struct monitor *monitor, int64_t now_us) {
     member_checker_check_deadlines(monitor, now_us);
 }
 
-/* ---- at the end of a run ---- */
+/* ---- end of the run ---- */
 
 int64_t write_checker_read_back_deadline_us(const struct monitor *monitor) {
-    /* Reading needs a leader, so the wait is the run's patience and some time for the read itself.
-     * Unless the user has chosen the patience, it is shorter while faults last, because a leader
-     * may then never come.  A real system's vote_until_us is the time of a failover. */
+    /* Reading needs a leader, so wait for the run's wait timeout plus time for the read itself.
+     * Unless the user set that timeout, wait less while faults are active, because a leader may
+     * never be elected.  For a real system, vote_timeout_us is the failover time. */
     enum {
         READ_BACK_S = 10,
         FAILOVERS_WITH_FAULTS = 5,
@@ -233,12 +235,12 @@ int64_t write_checker_read_back_deadline_us(const struct monitor *monitor) {
         set_is_empty(running))
         return TIME_PAST;
 
-    /* A number that decides nothing is not worth a long wait. */
+    /* Wait only briefly for a metric that cannot affect the verdict. */
     if (!header_limits_losses(&monitor->header))
         return has_leaders ? writes->read_requested_us + UNCHECKED_READ_BACK_S * US_PER_S
                            : TIME_PAST;
 
-    /* After a run has given up, all that is left is to read each of several leaders on its own. */
+    /* After the run has given up, the only remaining step is to read each leader separately. */
     if (monitor->gave_up[0] != '\0')
         return has_leaders ? monitor->gave_up_us + LAST_READ_BACK_S * US_PER_S : TIME_PAST;
 
@@ -294,7 +296,7 @@ static struct unchecked find_unchecked(const struct monitor *monitor, int64_t no
             out.reason[PROPERTY_SINGLE_LEADER] = UNCHECKED_NEEDS_OVERLAP;
     }
 
-    /* Where nobody has written, that is the gap to name, rather than S2 (single leader). */
+    /* Without clients, report the missing writes rather than the single-leader property. */
     if (!state_is_ready(&monitor->state)) {
         out.reason[PROPERTY_SINGLE_LEADER] = UNCHECKED_NONE;
         out.reason[PROPERTY_DURABILITY] = UNCHECKED_NOT_STARTED;
@@ -303,7 +305,7 @@ static struct unchecked find_unchecked(const struct monitor *monitor, int64_t no
         out.custom = app_reason;
     } else if (!system->has_clients) {
         if (out.reason[PROPERTY_SINGLE_LEADER] ==
-            UNCHECKED_NO_LEASES) /* which a poll cannot report */
+            UNCHECKED_NO_LEASES) /* polling cannot report a lease */
             out.reason[PROPERTY_SINGLE_LEADER] = UNCHECKED_CUSTOM;
         out.reason[PROPERTY_DURABILITY] = UNCHECKED_CUSTOM;
         out.custom = &no_client;

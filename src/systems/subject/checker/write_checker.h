@@ -1,4 +1,5 @@
-/* Judges a real system: like a program, and by what its clients write and read. */
+/* The checker of a real system: the checks for programs, plus checks on its clients' writes and
+ * reads. */
 #pragma once
 
 #include "core/trace/property.h"
@@ -6,15 +7,17 @@
 
 extern const struct subject_checker system_checker_ops;
 
-/* Reports the property if more writes are lost than is allowed or has been reported. */
+/* Reports a violation if the number of lost writes exceeds both the limit and the number already
+ * reported. */
 void write_checker_durability(struct monitor *monitor, const struct event *event,
                               enum property property);
-/* Judges R1 (fresh reads).  A stretch that goes on through several readings is reported once. */
+/* Checks the fresh-reads property.  A stale interval that spans several read-backs is reported
+ * once. */
 void write_checker_fresh_reads(struct monitor *monitor, const struct event *event,
                                enum property property);
 
-/* Returns until when to wait for the clients to read back, or TIME_PAST for not at all. */
+/* Returns the deadline for the clients' read-back, or TIME_PAST if the run need not wait. */
 int64_t write_checker_read_back_deadline_us(const struct monitor *monitor);
 
-/* Why durability is not judged if they have not, and if there is nothing to read. */
+/* Reasons why durability is unchecked. */
 extern const struct custom_unchecked_reason unchecked_not_read_back, unchecked_no_data;

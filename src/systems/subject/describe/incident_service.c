@@ -1,7 +1,8 @@
-/* Tells the story of a service by its work, not by its roles.
+/* Builds the incident of a service from its work rather than its roles.
  *
- * That nobody works, or that two do, is known only in hindsight.  Such a step is dated back to when
- * it began, and that of an overlap grows while it lasts. */
+ * Outages and overlaps are detected after the fact.  Their steps are backdated, and the step of an
+ * overlap is updated while it lasts.
+ */
 #include "systems/subject/describe/incident_service.h"
 
 #include <stddef.h>
@@ -26,15 +27,15 @@
 #include "systems/subject/trace/tokens.h"
 #include "systems/subject/trace/work.h"
 
-/* What has got a step already. */
+/* The findings that already have a step. */
 struct reported_work {
-    uint32_t overlap, late_token, wrong_token; /* the number of the last one */
-    int64_t outage_us;                         /* when the last one began */
+    uint32_t overlap, late_token, wrong_token; /* number of the latest */
+    int64_t outage_us;                         /* start of the latest */
 };
 PRIVATE_DATA_FITS(struct reported_work, struct incident);
 #define reported_work(incident) PRIVATE_DATA(struct reported_work, incident)
 
-/* The common kinds of step have sentences about work here. */
+/* Work-specific text for the common step kinds. */
 static const struct incident_step_info *const work_step_info[INCIDENT_CUSTOM] = {
     [INCIDENT_LEAD] = &step_begins_work,
     [INCIDENT_STILL_LEAD] = &step_works_alone,
@@ -42,7 +43,7 @@ static const struct incident_step_info *const work_step_info[INCIDENT_CUSTOM] = 
     [INCIDENT_SPLIT_BRAIN] = &step_overlap,
 };
 
-/* Adds a step about work.  It is not dated before the beginning of its incident. */
+/* Adds a step about work, dated no earlier than the start of its incident. */
 static struct incident_step *add_work(struct incident *self, const struct state *state, int kind,
                                       int64_t t_us, uint8_t node) {
     struct incident_step *step = incident_add_step(
@@ -52,7 +53,7 @@ static struct incident_step *add_work(struct incident *self, const struct state 
     return step;
 }
 
-/* Makes a step that shows only in hindsight rest on the last lines of these copies. */
+/* Sets the evidence of a backdated step to the last work lines of `instances`. */
 static void set_evidence(const struct incident *self, struct incident_step *step,
                          struct node_set instances) {
     step->evidence_count = 0;
@@ -62,10 +63,10 @@ static void set_evidence(const struct incident *self, struct incident_step *step
     }
 }
 
-/* ---- lines ---- */
+/* ---- events ---- */
 
-/* Is it news that a copy works?  That an old holder does so beside the new one is told as an
- * overlap. */
+/* Returns true if this work line deserves a step.  An old holder working alongside the new one is
+ * reported as an overlap instead. */
 static bool begins_to_work(const struct incident *self, const struct state *before,
                            const struct event *event) {
     const struct work *work = &system_state(before)->work;
@@ -101,7 +102,7 @@ static void on_work(struct incident *self, const struct state *before, const str
         return;
     }
 
-    /* Only the first such line after some work says that the copy has stopped. */
+    /* Only the first --ends line after work means that the instance has stopped. */
     const struct work_instance *instance = &work->instance[event->node];
     if (instance->worked_us > instance->ended_us && !self->is_over && !work_has_breaks(work, 0) &&
         incident_find_step(self, INCIDENT_STEP_DOWN, event->node, true) == NULL)
@@ -110,7 +111,7 @@ static void on_work(struct incident *self, const struct state *before, const str
                                event->custom_text);
 }
 
-/* A service that ends again and again has one step, until something else is done to the cluster. */
+/* Repeated exits share one step until the next fault or repair. */
 static void on_service_exit(struct incident *self, const struct state *before,
                             const struct event *event) {
     struct incident_step *step =
@@ -125,7 +126,8 @@ static void on_service_exit(struct incident *self, const struct state *before,
     incident_step_set_text(step, event->custom_text);
 }
 
-/* Only the wait of a copy that has worked matters.  Its step gets its length at the end. */
+/* Only the wait of an instance that has worked matters.  The step gets its length when the wait
+ * ends. */
 static void on_store_wait(struct incident *self, const struct state *before,
                           const struct event *event) {
     struct incident_step *step =
@@ -147,7 +149,7 @@ static void on_role(struct incident *self, const struct state *before, const str
     if (node->is_returning && !text_equal(role, ROLE_NAME_STARTING) &&
         !text_equal(role, ROLE_NAME_UNKNOWN)) {
         node->is_returning = false;
-        /* That a copy competes again is only a guess from the time. */
+        /* Skip instances: their return is only inferred from elapsed time. */
         if (set_has(state_store(before), event->node))
             incident_add_step(self, before, INCIDENT_RETURNED, event->t_us, event->node);
     }
@@ -174,7 +176,8 @@ static void add_repeat_step(struct incident *self, const struct state *before,
     incident_step_set_text(step, repeat.job.name);
 }
 
-/* A skip fails long after it began, so it belongs to the last incident even if that is over. */
+/* A skip is reported long after it began, so it belongs to the last incident even if that has
+ * ended. */
 static void add_skip_step(struct incident *self, const struct state *before,
                           const struct event *violation) {
     const struct jobs jobs =
@@ -210,7 +213,7 @@ bool service_incident_event(struct incident *self, const struct state *before,
         return system_incident_event(self, before, event);
     if (event->kind == EVENT_VIOLATION)
         (void)service_incident_time(self, before,
-                                    event->t_us); /* its overlap or token has a step */
+                                    event->t_us); /* the overlap or token gets the step */
 
     if (system_state(before)->has_store)
         system_incident_cause(self, before, event);
@@ -231,9 +234,8 @@ bool service_incident_event(struct incident *self, const struct state *before,
     return true;
 }
 
-/* ---- what shows in hindsight ---- */
+/* ---- backdated steps ---- */
 
-/* Adds the step of an overlap that is new, or brings it up to date. */
 static void update_overlap_step(struct incident *self, const struct state *state,
                                 const struct work_overlap *overlap) {
     const struct work *work = &system_state(state)->work;
@@ -290,7 +292,7 @@ static void add_outage_step(struct incident *self, const struct state *state,
     }
 }
 
-/* A service may take the time of a failover to notice a fault. */
+/* A service may need a whole failover time to notice a fault. */
 static bool is_steady(const struct incident *self, const struct state *state, int64_t now_us) {
     const struct work *work = &system_state(state)->work;
     if (work->ready_us == TIME_NEVER || state_needs_heal(state) ||

@@ -1,5 +1,5 @@
-/* The steps of a story that only a service has.  They take the place of all others but the causes
- * and the violations. */
+/* Adds the incident steps specific to services.  They replace all common steps except causes and
+ * violations. */
 #pragma once
 
 #include <stdbool.h>
@@ -9,9 +9,10 @@
 #include "core/trace/event.h"
 #include "core/trace/state.h"
 
-/* See struct subject_describe. */
+/* Adds the steps for an event; see struct subject_describe. */
 bool service_incident_event(struct incident *self, const struct state *before,
                             const struct event *event);
-/* Adds what the work has shown by now_us, and ends the incident if all is well.  Where nodes are
- * asked for their roles, it adds only the overlaps, and leaves the rest to the common story. */
+/* Adds the steps that the work shows by now_us, and closes the incident once the service is steady.
+ * If roles are polled, adds only overlaps and tokens, and returns false to leave the rest to the
+ * common code. */
 bool service_incident_time(struct incident *self, const struct state *state, int64_t now_us);

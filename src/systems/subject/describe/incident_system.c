@@ -1,4 +1,4 @@
-/* Adds causes and damage to the story.  The election itself is told by the common steps. */
+/* Adds causes and damage to the incident.  The common steps cover the election itself. */
 #include "systems/subject/describe/incident_system.h"
 
 #include <stddef.h>
@@ -49,7 +49,7 @@ static int kind_of_action(const struct event *event) {
                                                             : SYSTEM_STEP_ACTION_FAILED;
 }
 
-/* Adds what an action or a component does.  The steps that run once belong to the start. */
+/* Adds the step for an action or a component change.  Ignores the one-time steps during startup. */
 static void add_action(struct incident *self, const struct state *before,
                        const struct event *event) {
     const int kind = kind_of_action(event);
@@ -131,8 +131,8 @@ void system_incident_cause(struct incident *self, const struct state *before,
 
 /* ---- damage ---- */
 
-/* Adds that acknowledged writes are lost, as damage.  An incident has one such step, with their
- * total.  It moves to the time at which the last of them were found missing. */
+/* Adds lost writes.  An incident has a single such step with the total, dated at the latest
+ * detection. */
 static void add_lost(struct incident *self, const struct state *before, const struct event *event) {
     struct incident_step step =
         incident_step_make(before, SYSTEM_STEP_LOST, event->t_us, NODE_NONE);
@@ -147,8 +147,8 @@ static void add_lost(struct incident *self, const struct state *before, const st
     incident_insert_step(self, step);
 }
 
-/* Adds stale reads, as damage.  An incident has one such step for each node that has served any,
- * and one for those whose server is not known. */
+/* Adds stale reads.  An incident has one such step per serving node, and one for reads whose server
+ * is unknown. */
 static void add_stale(struct incident *self, const struct state *before,
                       const struct event *event) {
     const struct stale_interval interval = stale_interval_of(event);
@@ -172,8 +172,8 @@ static void add_stale(struct incident *self, const struct state *before,
     incident_insert_step(self, step);
 }
 
-/* Adds a split brain, as damage, when the clients first report writes that two leaders acknowledged
- * at the same time.  They report in batches, so the step is dated back to when that began. */
+/* Adds a split brain when the clients first report writes that two leaders acknowledged at the same
+ * time.  Clients report in batches, so the step is backdated. */
 static void on_acknowledged(struct incident *self, const struct state *before,
                             const struct event *event) {
     struct write_conflict overlap;
@@ -213,6 +213,6 @@ bool system_incident_event(struct incident *self, const struct state *before,
     if (kind == SYSTEM_EVENT_MISSING_WRITES && has_node)
         add_missing_writes(self, before, event);
 
-    /* W1 (durability) is told by the step of the lost writes. */
+    /* The lost-writes step already covers a durability violation. */
     return event->kind == EVENT_VIOLATION && event->property == PROPERTY_DURABILITY;
 }

@@ -1,4 +1,4 @@
-/* The steps of a story that tell of a real system's own faults, and of what its clients see. */
+/* Adds the incident steps for system-specific faults and for client observations. */
 #pragma once
 
 #include <stdbool.h>
@@ -7,9 +7,9 @@
 #include "core/trace/event.h"
 #include "core/trace/state.h"
 
-/* Adds the step for a fault, an action or the like, which a service can have, too. */
+/* Adds the step for a fault, action or other cause.  Also used for services. */
 void system_incident_cause(struct incident *self, const struct state *before,
                            const struct event *event);
-/* See struct subject_describe. */
+/* Adds the steps for an event; see struct subject_describe. */
 bool system_incident_event(struct incident *self, const struct state *before,
                            const struct event *event);

@@ -1,4 +1,4 @@
-/* Quotes the log of a real node. */
+/* Collects and formats the latest log lines of each node. */
 #include "systems/subject/describe/log_lines.h"
 
 #include "core/base/hash.h"
@@ -7,7 +7,7 @@
 #include "systems/subject/describe/system_view.h"
 #include "systems/subject/trace/events.h"
 
-/* Puts a line first.  It takes over the count of an earlier one that is equal. */
+/* Inserts a line at the front, merging it with an equal earlier line. */
 static void add_line(struct node_lines *self, struct recent_line added) {
     struct node_lines next = { .count = 1 };
     for (const struct recent_line *old = self->line; old < self->line + self->count; old++) {

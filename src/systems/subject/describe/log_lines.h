@@ -1,4 +1,4 @@
-/* The latest log lines of each real node, as the dashboard's `y` shows them. */
+/* Keeps the latest log lines of each node for the dashboard's explanation page (`y`). */
 #pragma once
 
 #include <stdbool.h>
@@ -15,21 +15,20 @@ enum { LOG_LINES_MAX = 8 };
 struct recent_line {
     int64_t last_us;
     uint32_t count;
-    uint32_t key; /* as in struct line_match; 0: it has matched no rule */
+    uint32_t key; /* as in struct line_match; 0: no rule matched */
     char text[MATCHED_TEXT_BYTES];
 };
 
-/* It begins as zeroes. */
 struct log_lines {
     struct node_lines {
         int count;
-        struct recent_line line[LOG_LINES_MAX]; /* the newest first */
+        struct recent_line line[LOG_LINES_MAX]; /* newest first */
     } node[NODES_MAX];
 };
 
-/* Takes the next event.  A line that a rule has matched replaces those that no rule has. */
+/* Handles the next event.  A line that matches a rule evicts all unmatched lines. */
 void log_lines_event(struct log_lines *self, const struct event *event);
 
-/* Adds what the node has logged so far to the empty answer *out. */
+/* Adds the node's latest log lines to the empty explanation *out. */
 void log_lines_explain_node(const struct view *view, uint8_t node, int64_t now_us,
                             struct explanation *out);

@@ -1,5 +1,5 @@
-/* The status of a service and its nodes.  Nothing is known of its lock but the work that its copies
- * print, so these sentences state what is observed, and leave the cause to the reader. */
+/* The status of a service and its nodes.  The lock is observed only through the instances' output,
+ * so the messages state observations, not causes. */
 #include "systems/subject/describe/service_status.h"
 
 #include <stddef.h>
@@ -23,16 +23,16 @@
 #include "systems/subject/trace/state.h"
 #include "systems/subject/trace/work.h"
 
-#define OVERLAP_SHOWN_US (10 * US_PER_S) /* after its end, the status line still tells of it */
+#define OVERLAP_SHOWN_US (10 * US_PER_S) /* how long the status line shows a past overlap */
 
-/* ---- who works ---- */
+/* ---- working instances ---- */
 
 struct node_set service_holders(const struct state *state, uint8_t lock, int64_t now_us) {
     const struct work *work = &system_state(state)->work;
     if (lock >= work->lock_count)
         return SET_EMPTY;
 
-    /* The lines of the last moment may still be on their way. */
+    /* The most recent lines may not have become events yet. */
     const struct node_set workers = work_workers(work, lock, now_us - WORK_LAG_US);
     const struct node_set split = set_intersect(workers, summary_split_brain_at(state, now_us));
     if (work->uses_begin_end || leaders_are_several(split))
@@ -80,7 +80,7 @@ const struct work_lock *service_vacant_lock(const struct state *state, int64_t n
     return NULL;
 }
 
-/* ---- one node, and the store ---- */
+/* ---- nodes and the store ---- */
 
 static bool has_role(const struct state *state, uint8_t node, const char *role) {
     return text_equal(state->node[node].role_name, role);
@@ -113,7 +113,6 @@ bool service_is_partitioned_from_store(const struct state *state, uint8_t node) 
     return set_is_empty(set_intersect(store, cuts_mutual(&state->cuts, node)));
 }
 
-/* Returns those of these nodes that have this role. */
 static struct node_set with_role(const struct state *state, struct node_set among,
                                  const char *role) {
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
@@ -124,7 +123,7 @@ static struct node_set with_role(const struct state *state, struct node_set amon
     return among;
 }
 
-/* Returns what would bring these nodes back into play. */
+/* Returns the repair that would restore `nodes`. */
 static enum advice advice_for(const struct state *state, struct node_set nodes) {
     if (!set_is_empty(set_minus(nodes, state_live(state))))
         return ADVICE_REVIVE;
@@ -157,7 +156,8 @@ const char *service_store_problem(const struct state *state, enum advice *advice
     return NULL;
 }
 
-/* Returns what stands between a copy and its work or its store, as in "A is paused"; or nothing. */
+/* Returns what keeps an instance from working or from reaching the store, such as "A is paused", or
+ * an empty phrase. */
 static struct phrase obstacle_of(const struct state *state, uint8_t node, int64_t now_us) {
     const int64_t unanswered_us = system_state(state)->work.instance[node].store_wait_since_us;
     if (!state->node[node].live)
@@ -174,7 +174,7 @@ static struct phrase obstacle_of(const struct state *state, uint8_t node, int64_
     return NO_PHRASE;
 }
 
-/* Returns the obstacle of the first of these copies that has one, after "; "; or nothing. */
+/* Returns "; " and the first obstacle among `instances`, or an empty phrase. */
 static struct phrase first_obstacle(const struct state *state, struct node_set instances,
                                     int64_t now_us) {
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
@@ -187,7 +187,7 @@ static struct phrase first_obstacle(const struct state *state, struct node_set i
     return NO_PHRASE;
 }
 
-/* ---- the situation ---- */
+/* ---- status line ---- */
 
 static struct phrase describe_workers(struct node_set workers) {
     return phrase_format("%s work%s", compact_names(workers).data,
@@ -213,7 +213,7 @@ static struct phrase describe_start(const struct state *state) {
                          work->uses_begin_end ? "--begins" : "--works");
 }
 
-/* Tells of a time in which no copy works, or none under one of the locks. */
+/* Describes a period in which some lock has no working instance. */
 static struct phrase describe_no_work(const struct state *state, int64_t now_us,
                                       struct situation *out) {
     const struct node_set instances = state_instances(state);
@@ -239,7 +239,7 @@ static struct phrase describe_no_work(const struct state *state, int64_t now_us,
     return phrase_format("%s%s", nobody.data, first_obstacle(state, instances, now_us).data);
 }
 
-/* Tells of a time in which each lock has one copy at work. */
+/* Describes a period in which each lock has one working instance. */
 static struct phrase describe_work(const struct state *state, struct node_set workers,
                                    int64_t now_us, struct situation *out) {
     const struct work *work = &system_state(state)->work;
@@ -267,7 +267,6 @@ static struct phrase describe_work(const struct state *state, struct node_set wo
                          compact_names(others).data, set_count(others) > 1 ? "do" : "does");
 }
 
-/* Tells of a job that has failed the run, or else nothing. */
 static struct phrase describe_failed_job(const struct state *state, int64_t now_us) {
     const struct jobs jobs = jobs_at(&system_state(state)->jobs, now_us);
     struct text text = text_local(EXPLANATION_TEXT_BYTES);

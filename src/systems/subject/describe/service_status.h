@@ -1,8 +1,9 @@
-/* What the copies of a service and their store are doing, for the status line and the panels.
+/* Describes a service's instances and store for the status line and the panels.
  *
- * Call these only in the run of a service.  All is derived from the work
- * (systems/subject/trace/work.h), and not from the role `leader`, which an old holder keeps for a
- * moment after a quick handover. */
+ * Valid only in the run of a service.  Everything is derived from the work
+ * (systems/subject/trace/work.h) rather than from the role `leader`, which an old holder keeps
+ * briefly after a quick handover.
+ */
 #pragma once
 
 #include <stdbool.h>
@@ -15,25 +16,26 @@
 #include "core/trace/state.h"
 #include "systems/subject/trace/work.h"
 
-/* The copies to show as working under a lock: those of a split brain, or else the latest alone. */
+/* Returns the instances to show as working under `lock`: those in a split brain, or else only the
+ * latest. */
 struct node_set service_holders(const struct state *state, uint8_t lock, int64_t now_us);
-/* The copies to show as working under any lock. */
+/* Returns the instances to show as working under any lock. */
 struct node_set service_workers(const struct state *state, int64_t now_us);
-/* Adds the names of the locks under which the copy works, with commas; nothing if they have none.
- */
+/* Appends the comma-separated names of the locks under which `node` works.  Skips unnamed locks. */
 void service_add_locks(const struct state *state, uint8_t node, int64_t now_us, struct text *out);
-/* Returns a lock under which there is downtime at now_us, or NULL. */
+/* Returns a lock that has downtime at now_us, or NULL. */
 const struct work_lock *service_vacant_lock(const struct state *state, int64_t now_us);
 
-/* As state_status(), but a leader is a copy that works, and any other running node a follower. */
+/* Like state_status(), but a working instance is a leader and any other running node a follower. */
 enum node_status service_node_status(const struct state *state, uint8_t node, int64_t now_us);
-/* "working", "standby", "starting", "restarting", "store", "store leader", "paused" or "down". */
+/* Returns "working", "standby", "starting", "restarting", "store", "store leader", "paused" or
+ * "down". */
 const char *service_node_label(const struct state *state, uint8_t node, int64_t now_us);
-/* Has the copy a working link with none of the store's nodes? */
+/* Returns true if `node` has no working link to any store node. */
 bool service_is_partitioned_from_store(const struct state *state, uint8_t node);
-/* Returns what keeps the whole store from serving, as in "is down", or NULL if nothing is known
- * to.  `advice` may be NULL; otherwise it gets what would help. */
+/* Returns why the whole store cannot serve, such as "is down", or NULL.  Sets *advice to the
+ * suggested repair, unless `advice` is NULL. */
 const char *service_store_problem(const struct state *state, enum advice *advice);
 
-/* See struct subject_describe. */
+/* Returns the sentence for the status line; see struct subject_describe. */
 struct phrase service_status_line(const struct state *state, int64_t now_us, struct situation *out);

@@ -1,4 +1,4 @@
-/* The rows of these steps, and their sentences. */
+/* The table of system step kinds, and the functions that format them. */
 #include "systems/subject/describe/step_kinds.h"
 
 #include <inttypes.h>
@@ -28,7 +28,7 @@ static void add_action(const struct sentence *self) {
         text_add(self->out, step->kind == SYSTEM_STEP_ACTION_DONE ? " is done" : " fails");
 }
 
-/* Writes "TCP reset on A-B".  How many connections there were is in a note, not in the step. */
+/* Appends "TCP reset on A-B".  The number of connections is in a note, not in the step. */
 static void add_reset(const struct sentence *self) {
     text_add(self->out, sentence_is_brief(self) ? "reset " : "TCP reset on ");
     sentence_add_links(self);
@@ -41,7 +41,7 @@ static void add_rule(const struct sentence *self) {
     sentence_expand(self, "@");
 }
 
-/* ---- what clients see ---- */
+/* ---- client observations ---- */
 
 static void add_lost(const struct sentence *self) {
     const struct incident_step *step = self->step;
@@ -71,7 +71,7 @@ static void add_both_acknowledge(const struct sentence *self) {
         text_add(self->out, " at the same time, and acknowledge writes");
 }
 
-/* ---- a service ---- */
+/* ---- services ---- */
 
 static void add_overlap(const struct sentence *self) {
     const struct incident_step *step = self->step;
@@ -157,7 +157,7 @@ static void add_skipped(const struct sentence *self) {
         sentence_expand(self, "; $ was the last to begin one");
 }
 
-/* ---- the rows ---- */
+/* ---- table ---- */
 
 #define ROW(symbol) (SYSTEM_STEP_##symbol - INCIDENT_CUSTOM)
 const struct incident_step_info system_steps[] = {

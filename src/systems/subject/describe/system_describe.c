@@ -1,4 +1,4 @@
-/* A real system is told by its roles and its clients, a service by its work. */
+/* Narrates a real system by its roles and clients, and a service by its work. */
 #include "systems/subject/describe/system_describe.h"
 
 #include "core/base/node.h"
@@ -29,7 +29,7 @@
 
 enum { NARRATED_LINE_BYTES = 200 };
 
-/* ---- a headless run of a service ---- */
+/* ---- headless run of a service ---- */
 
 static void narrate_service_setup(const struct trace_header *header, struct text *headline,
                                   struct text *note) {
@@ -41,7 +41,7 @@ static void narrate_service_setup(const struct trace_header *header, struct text
     header_describe_system(header, note);
 }
 
-/* The nodes of a service say nothing of themselves: their roles are our words. */
+/* Service nodes report no roles; ringleader derives them from the work. */
 static void describe_role(const struct state *before, const struct event *event, struct text *out) {
     const char *node = node_name(event->node), *role = event->role_name;
     if (text_equal(role, ROLE_NAME_STORE_LEADER))
@@ -54,7 +54,7 @@ static void describe_role(const struct state *before, const struct event *event,
         text_addf(out, "%s has stopped working", node);
 }
 
-/* Tells of a job as it begins, unless its copy runs several in a second. */
+/* Prints the start of a job, at most once per second and instance. */
 static void narrate_job(struct narration_sink *sink, const struct work *work,
                         const struct event *event) {
     const struct system_event *payload = system_event(event);
@@ -96,7 +96,7 @@ static bool narrate_service_event(struct narration_sink *sink, const struct stat
     return true;
 }
 
-/* ---- a headless run of a real system ---- */
+/* ---- headless run of a real system ---- */
 
 static void narrate_system_setup(const struct trace_header *header, struct text *headline,
                                  struct text *note) {
@@ -106,7 +106,7 @@ static void narrate_system_setup(const struct trace_header *header, struct text 
         text_add(note, "; with --timeouts short it fails over sooner");
 }
 
-/* The stale reads that a reading has found so far.  At its end each client gets one line. */
+/* Stale reads found by the current read-back.  When it ends, each client gets one line. */
 struct narration_state {
     struct stale_batch of_client[CLIENTS_MAX];
     uint8_t app_condition; /* the enum app_condition that was printed last */
@@ -148,7 +148,7 @@ static bool narrate_system_event(struct narration_sink *sink, const struct state
     if (kind == SYSTEM_EVENT_SERVER_EXIT && !sink->is_verbose && event->node < NODES_MAX)
         return health_of(before, event->node)->exits > 0 || state_exit_is_expected(before, event);
 
-    /* Of a client that keeps exiting, only the first exit is told. */
+    /* If a client keeps exiting, only the first exit is printed. */
     if (kind == SYSTEM_EVENT_CLIENT_EXIT && !sink->is_verbose) {
         const struct client_writes *client =
             &system_state(before)->writes.client[client_of_node(event->node)];
@@ -173,7 +173,7 @@ static bool narrate_system_event(struct narration_sink *sink, const struct state
     return false;
 }
 
-/* ---- the tables ---- */
+/* ---- subject tables ---- */
 
 static void on_view_event(struct view *view, const struct event *event) {
     work_log_event(&system_view(view)->work, &system_state(view->state)->work, event);

@@ -1,4 +1,4 @@
-/* How a real system and a service are told. */
+/* The text descriptions of real systems and services: narration, incidents and the status line. */
 #pragma once
 
 #include "core/describe/subject_describe.h"

@@ -17,7 +17,7 @@
 #include "systems/subject/trace/state.h"
 #include "systems/subject/trace/writes.h"
 
-/* ---- many primaries, which are worth a warning only while some are apart ---- */
+/* ---- multi-primary systems ---- */
 
 /* "A is the only primary", "A and B are primaries" */
 static struct phrase name_primaries(struct node_set primaries) {
@@ -25,8 +25,8 @@ static struct phrase name_primaries(struct node_set primaries) {
                          set_count(primaries) == 1 ? "is the only primary" : "are primaries");
 }
 
-/* Returns what keeps the primaries from their work, or else what has happened to other nodes.
- * Empty if there is nothing to tell. */
+/* Returns why the primaries cannot serve, or else which nodes are partitioned, or an empty
+ * phrase. */
 static struct phrase find_problem(const struct state *state, struct node_set primaries,
                                   int64_t now_us, struct situation *out) {
     const struct node_set running = state_running(state);
@@ -53,8 +53,8 @@ static struct phrase find_problem(const struct state *state, struct node_set pri
                          set_count(unreachable) == 1 ? "is" : "are");
 }
 
-/* Returns the sentence of the status line, and sets tone and remedy in *out unless all is calm.
- * `primaries` must not be empty. */
+/* Returns the sentence for the status line, and sets the tone and advice in *out if there is a
+ * problem.  `primaries` must not be empty. */
 static struct phrase summarize_primaries(const struct state *state, struct node_set primaries,
                                          int64_t now_us, struct situation *out) {
     if (!state_leaders_conflict(state, primaries))
@@ -86,7 +86,7 @@ struct phrase system_status_line(const struct state *state, int64_t now_us, stru
     if (state->has_many_leaders)
         return summarize_primaries(state, leaders, now_us, out);
 
-    /* The writes of the clients may show that things are worse than the roles say. */
+    /* The clients' writes may reveal a problem that the roles do not show. */
     const struct phrase by_roles = situation_by_roles(state, now_us, out);
     if (leaders_are_several(leaders)) {
         if (set_is_empty(summary_split_brain_at(state, state->now_us)))
@@ -112,7 +112,7 @@ struct phrase system_status_line(const struct state *state, int64_t now_us, stru
     return phrase_format("%s says that it leads, but acknowledges no writes", node_name(leader));
 }
 
-/* ---- a node ---- */
+/* ---- node faults ---- */
 
 static void add_rules(const struct packet_rules *rules, uint8_t node, struct text *out) {
     struct short_text blocked = { "" };

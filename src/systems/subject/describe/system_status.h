@@ -1,4 +1,4 @@
-/* The status line and the node faults of a real system; see struct subject_describe. */
+/* Describes the status line and the node faults of a real system; see struct subject_describe. */
 #pragma once
 
 #include <stdbool.h>

@@ -1,4 +1,4 @@
-/* What a real system or a service adds to a view. */
+/* Private data of a view for real systems and services. */
 #pragma once
 
 #include "core/describe/view.h"

@@ -1,5 +1,5 @@
-/* All values come from the settings in the trace, so they reflect short timeouts, options and the
- * user's configuration files. */
+/* Finds the failure detector's timeout.  All values come from the settings in the trace, so they
+ * reflect short timeouts, options and the user's configuration files. */
 #include "systems/subject/describe/timeout_wait.h"
 
 #include <string.h>
@@ -12,7 +12,7 @@
 #include "systems/subject/trace/configuration.h"
 #include "systems/subject/trace/state.h"
 
-/* Has a fault taken the leader away from a majority that has not reacted yet? */
+/* Returns true if a fault has separated the leader from a majority that has not reacted yet. */
 static bool is_waiting(const struct state *state, int64_t now_us) {
     const struct failovers *failovers = &state->availability.failovers;
     const struct node_set survivors = set_intersect(state_connected(state), state_running(state));

@@ -1,4 +1,4 @@
-/* Names the timeout that a real system waits for after it has lost its leader. */
+/* Describes the timeout that a real system is waiting for after losing its leader. */
 #pragma once
 
 #include <stdbool.h>
@@ -7,6 +7,6 @@
 #include "core/base/text.h"
 #include "core/trace/state.h"
 
-/* Writes a sentence for the status line to the empty `out`.  Returns false if the system is not
- * waiting, or has reported no such setting. */
+/* Writes a status-line sentence to `out`, which must be empty.  Returns false if the system is not
+ * waiting or reported no such setting. */
 bool timeout_wait_describe(const struct state *state, int64_t now_us, struct text *out);

@@ -1,6 +1,5 @@
-/* Keeps the stretches of work, the overlaps and the gaps that systems/subject/trace/work.c finds.
- * The latest of each kind still grows, so it is written again and again until another takes its
- * place. */
+/* Records the work intervals, overlaps and gaps found by systems/subject/trace/work.c.  The latest
+ * span of each kind is updated in place while it grows. */
 #include "systems/subject/describe/work_log.h"
 
 #include "core/base/node.h"
@@ -10,7 +9,7 @@
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/work.h"
 
-/* ---- taking events ---- */
+/* ---- events ---- */
 
 static bool is_same(const struct work_span *a, const struct work_span *b) {
     if (a->kind != b->kind || a->lock != b->lock)
@@ -20,7 +19,7 @@ static bool is_same(const struct work_span *a, const struct work_span *b) {
     return a->from_us == b->from_us && set_equal(a->nodes, b->nodes);
 }
 
-/* Adds a span, or brings it up to date.  In a full log it replaces the one that ended first. */
+/* Adds or updates a span.  If the log is full, replaces the span that ended first. */
 static void store_span(struct work_log *self, struct work_span span) {
     struct work_span *oldest = self->span;
     for (struct work_span *known = self->span; known < self->span + self->count; known++) {
@@ -60,7 +59,7 @@ static struct work_span span_of_overlap(const struct work_overlap *overlap) {
     };
 }
 
-/* Keeps what an event has changed under one lock, which may be new. */
+/* Stores the spans that an event has changed under one lock, which may be new. */
 static void store_lock_spans(struct work_log *self, const struct work *before,
                              const struct work *after, uint8_t number) {
     const struct work_lock *old = &before->lock[number], *lock = &after->lock[number];
@@ -108,10 +107,9 @@ void work_log_event(struct work_log *self, const struct work *before, const stru
         store_lock_spans(self, before, &after, lock);
 }
 
-/* ---- questions ---- */
+/* ---- queries ---- */
 
-/* What is asked about, and what the spans so far have shown.  The masks have a bit for each lock.
- */
+/* A query and its partial result.  The masks have one bit per lock. */
 struct mark_query {
     uint8_t node;
     int64_t from_us, until_us;
@@ -134,7 +132,7 @@ static void query_add_span(struct mark_query *self, struct work_span span) {
         self->works |= lock;
 }
 
-/* With --begins, work and overlaps go on without events. */
+/* With --begins, work and overlaps continue without events. */
 static void query_add_open_work(struct mark_query *self, const struct work *work, int64_t now_us) {
     for (uint8_t lock = 0; lock < work->lock_count; lock++) {
         const struct work_overlap overlap = work_overlap_at(work, lock, now_us);

@@ -1,8 +1,7 @@
-/* When each copy of a service has worked lately, when two did, and when none did.
+/* A history of work intervals, overlaps and gaps, for the dashboard's bars.
  *
- * systems/subject/trace/work.h decides all that, but keeps only the latest of each.  This log keeps
- * the ones before it, for the bars on the dashboard.  Times are cluster time.  It begins all zero;
- * copy it with `=`.
+ * systems/subject/trace/work.h computes these but keeps only the latest of each.  Times are cluster
+ * time.  Zero-initialize a struct work_log; it can be copied by assignment.
  */
 #pragma once
 
@@ -18,37 +17,37 @@ enum { WORK_LOG_SPANS_MAX = 512 };
 enum work_span_kind { SPAN_WORK, SPAN_OVERLAP, SPAN_GAP };
 
 struct work_span {
-    int64_t from_us, until_us; /* both included: a single line has no length */
+    int64_t from_us, until_us; /* inclusive; a single line has zero length */
     uint32_t number;           /* of an overlap */
-    struct node_set nodes;     /* the copy that worked, or those of an overlap */
+    struct node_set nodes;     /* the working instance, or those in an overlap */
     uint8_t kind, lock;
-    uint8_t slow_holder; /* the copy that counts as working all through an overlap, or NODE_NONE */
+    uint8_t slow_holder; /* instance that counts as working throughout an overlap, or NODE_NONE */
 };
 
 struct work_log {
     int count;
     struct work_span span[WORK_LOG_SPANS_MAX];
-    int64_t dropped_until_us; /* spans that had ended by then may have been dropped; 0: none was */
-    /* Each copy's last line that matched a pattern, and its last words when it last exited. */
+    int64_t dropped_until_us; /* spans that ended by then may have been dropped; 0: none */
+    /* Each instance's last matching line, and the stderr tail of its last exit. */
     char last_line[NODES_MAX][EVENT_TEXT_BYTES], stderr_tail[NODES_MAX][EVENT_TEXT_BYTES];
     uint8_t exit_status[NODES_MAX];
 };
 
-/* Takes the next event, which `before` does not include yet. */
+/* Handles the next event.  `before` is the work before the event. */
 void work_log_event(struct work_log *self, const struct work *before, const struct event *event);
 
-/* What a copy did in some time.  Of several that apply, the last counts. */
+/* An instance's activity in an interval.  If several values apply, the highest wins. */
 enum work_mark {
-    WORK_MARK_UNKNOWN, /* lines of that time may still come, or it is forgotten */
+    WORK_MARK_UNKNOWN, /* lines may still arrive, or the spans were dropped */
     WORK_MARK_IDLE,
-    WORK_MARK_SILENT,   /* it counts as working, but its last line is over a second old */
-    WORK_MARK_DOWNTIME, /* no copy worked under some lock */
-    WORK_MARK_WORKS,    /* it worked */
-    WORK_MARK_OVERLAP,  /* it worked, and so did another under the same lock */
+    WORK_MARK_SILENT,   /* counts as working, but its last line is over a second old */
+    WORK_MARK_DOWNTIME, /* no instance worked under some lock */
+    WORK_MARK_WORKS,
+    WORK_MARK_OVERLAP, /* another instance worked under the same lock */
     WORK_MARK_COUNT
 };
 
-/* Returns what the copy did in [from_us, until_us), as far as that is known at now_us.  `work` has
- * had the same events as the log. */
+/* Returns the activity of `node` in [from_us, until_us), as known at now_us.  `work` must have
+ * received the same events as the log. */
 enum work_mark work_log_mark(const struct work_log *self, const struct work *work, uint8_t node,
                              int64_t from_us, int64_t until_us, int64_t now_us);

@@ -1,4 +1,5 @@
-/* An observation says only what was seen.  Advice also claims a cause, so it needs more. */
+/* Formats observations and advice.  Advice implies a cause, so it requires stronger evidence than
+ * an observation. */
 #include "systems/subject/report/app_advice.h"
 
 #include <stdbool.h>
@@ -18,7 +19,7 @@ static struct node_set proxies_of(const struct trace_header *header) {
 void app_advice_add_observation(const struct app_connection_history *history,
                                 const struct trace_header *header, int64_t resumed_us,
                                 struct text *out) {
-    /* What it did, and what it still does. */
+    /* Past and present tense. */
     static const char *const phrases[CONNECTION_NONE][2] = {
         [CONNECTION_PROXY_KEEPS] = { "The proxy kept it connected to",
                                      "The proxy keeps it connected to" },
@@ -63,7 +64,7 @@ static void add_advice(const char *advice, struct text *out) {
         text_addf(out, " %s", advice);
 }
 
-/* The application itself stays with a node that cannot serve it. */
+/* Adds advice for an application that sticks to a node that cannot serve it. */
 static void add_for_wrong_node(const struct app_connection_history *history,
                                enum connection_symptom symptom, const struct system_setup *setup,
                                struct text *out) {
@@ -87,7 +88,8 @@ void app_advice_add(const struct app_connection_history *history, const struct t
     if (symptom == CONNECTION_PROXY_KEEPS)
         add_advice(setup->advice[ADVICE_PROXY_SESSIONS], out);
 
-    /* Behind a pooler we see the pooler's connections, which no setting of the driver changes. */
+    /* Behind a pooler, the observed connections are the pooler's, which driver settings do not
+     * affect. */
     if (history->intermediary[0] != '\0')
         return;
 

@@ -1,4 +1,4 @@
-/* No reason is given that was not seen. */
+/* Formats the application's results.  Only observed causes are reported. */
 #include "systems/subject/report/app_report.h"
 
 #include "core/base/node.h"
@@ -17,12 +17,12 @@
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
 
-#define NOTABLE_US (3 * US_PER_S) /* so much longer than the cluster's outage needs a reason */
+#define NOTABLE_US (3 * US_PER_S) /* lag behind the cluster that is worth explaining */
 #define SLOW_GAP_US US_PER_S
 
 /* ---- the worst outage ---- */
 
-/* Does it go on? */
+/* Returns true if the worst outage is ongoing. */
 static bool is_stuck(const struct app *app) {
     return app->has_outage && app->last.from_us == app->worst.from_us;
 }
@@ -58,7 +58,7 @@ static void describe_outage(const struct app *app, const struct finished_run *ru
     if (!summary->is_measured || (!fails && !is_far_behind(app)))
         return;
 
-    /* Otherwise the reason of the verdict has the numbers. */
+    /* If this property was violated, the verdict already includes the metrics. */
     if (run->violated != PROPERTY_APPLICATION) {
         text_add(out, is_stuck(app) ? "Your application did not recover: "
                       : fails       ? "Your application recovered too late: "
@@ -67,7 +67,7 @@ static void describe_outage(const struct app *app, const struct finished_run *ru
         text_add(out, ". ");
     }
 
-    /* If the cluster was down, too, for nearly all of the outage, no advice would help. */
+    /* Advice is useless if the cluster itself was down for nearly the whole outage. */
     if (app->worst.cluster_down_us > 0 && !is_far_behind(app))
         text_addf(out, "The cluster itself did not serve for %s.",
                   summary_time(app->worst.cluster_down_us).data);
@@ -76,7 +76,7 @@ static void describe_outage(const struct app *app, const struct finished_run *ru
     text_add_char(out, '\n');
 }
 
-/* ---- the rest ---- */
+/* ---- jobs, baseline and exits ---- */
 
 static void describe_jobs(const struct system_state *state, const struct trace_header *header,
                           struct text *out) {
@@ -236,7 +236,7 @@ static void update_lane(struct run_record *record) {
     const struct lane_interval served = { app->span_count > 0 ? span.until_us : app->served_us,
                                           .state = LANE_SERVED };
 
-    /* A short gap is known only once it has ended, and a low throughput some windows later. */
+    /* A short gap is detected only after it ends, and low throughput several windows later. */
     if (app->span_count > 0 && span.until_us >= app->served_us)
         timeline_set(&record->timeline, TIMELINE_APP, outage);
     if (app->served_us > 0 && !app_is_down(app))

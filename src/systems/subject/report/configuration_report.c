@@ -1,4 +1,4 @@
-/* The changes and the settings as lines, as tables and as JSON. */
+/* Formats configuration changes and server settings as text, tables and JSON. */
 #include "systems/subject/report/configuration_report.h"
 
 #include <string.h>
@@ -37,7 +37,6 @@ static bool versions_are_known(const struct server_settings *settings) {
     return false;
 }
 
-/* Returns the nodes that run a server of the system. */
 static struct node_set servers_of(const struct trace_header *header) {
     return set_minus(header_system_nodes(header), header->programs.kinds.declared[KIND_PROXY]);
 }
@@ -49,7 +48,8 @@ static struct short_text name_nodes(const struct trace_header *header, struct no
                                                                         : short_names(nodes);
 }
 
-/* Returns the value that a setting had been given on a node before its server overrode it. */
+/* Finds the configured value of a setting that the server overrode.  Returns false if there is
+ * none. */
 static bool find_overridden(const struct server_settings *settings,
                             const struct server_setting *reported, struct server_setting *out) {
     for (const char *at = settings->lines[SOURCE_OVERRIDDEN]; server_settings_next(&at, out);) {
@@ -67,14 +67,14 @@ static void add_names(struct change_group group, struct text *out) {
         text_addf(out, "%s%s", separator, name);
 }
 
-/* ---- lines ---- */
+/* ---- text ---- */
 
-/* Returns whether these are settings that no file has. */
+/* Returns true if the group lists settings that appear in none of the files. */
 static bool is_unset(const struct change_group *group) {
     return text_equal(group->reason, "unset");
 }
 
-/* Adds the line for the file of `group`, if that is the first of its groups in `lines`. */
+/* Appends the line for the file of `group`, if `group` is that file's first group in `lines`. */
 static void describe_file(const char *lines, const struct change_group *group, const char *verb,
                           struct text *out) {
     int count = 0;
@@ -112,7 +112,6 @@ static void describe_changes(const struct config_changes *changes, struct text *
         text_addf(out, UNLISTED_CHANGES "\n", changes->unlisted);
 }
 
-/* Adds where the cluster under test is not simply the one that the files describe. */
 static void describe_mismatches(const struct trace_header *header, struct text *out) {
     const struct config_assignment *assignment = &system_setup(header)->assignment;
     const uint8_t count = set_count(servers_of(header));
@@ -137,7 +136,7 @@ static void describe_mismatches(const struct trace_header *header, struct text *
                   short_names(line.nodes).data, line.text);
 }
 
-/* Adds what the member list says, or that the roles of the nodes do not come from the files. */
+/* Appends the member list, or a note that the files do not determine the node kinds. */
 static void describe_topology(const struct trace_header *header, struct text *out) {
     const struct system_setup *setup = system_setup(header);
     const char *at = setup->assignment.listed;
@@ -177,7 +176,7 @@ void configuration_describe_plan(const struct trace_header *header, struct text 
     describe_changes(&setup->changes, out);
 }
 
-/* Adds the settings of one source that are equal on all nodes that have them. */
+/* Appends the settings from `source` that have the same value on all nodes. */
 static void describe_common(const struct server_settings *settings, enum setting_source source,
                             const char *heading, struct text *out) {
     const char *separator = heading;
@@ -196,7 +195,7 @@ static void describe_common(const struct server_settings *settings, enum setting
     text_add(out, separator != heading ? "\n" : "");
 }
 
-/* The nodes answer in any order, so their values are looked up by node, to get a fixed order. */
+/* Nodes reply in any order, so iterate by node to get deterministic output. */
 static void describe_difference(const struct server_settings *settings, const char *name,
                                 struct text *out) {
     const char *separator = text_temp("Differs between the nodes: %s=", name);
@@ -263,7 +262,7 @@ static void describe_versions(const struct trace_header *header,
     }
 }
 
-/* Adds what a reader would not expect from the command line alone. */
+/* Appends the facts that a reader would not expect from the command line alone. */
 static void describe_unexpected(const struct trace_header *header,
                                 const struct server_settings *settings, struct text *out) {
     describe_versions(header, settings, out);

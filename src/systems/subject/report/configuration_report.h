@@ -1,4 +1,5 @@
-/* Tells what was changed in the user's configuration, and which settings the server had. */
+/* Reports the changes made to the user's configuration files, and the servers' effective
+ * settings. */
 #pragma once
 
 #include "core/base/text.h"
@@ -8,13 +9,13 @@
 #include "report/subject_report.h"
 #include "runtime/io/writer.h"
 
-/* Adds what is known of --config before a run, as lines: which node gets each file, where the
- * cluster differs from what the files describe, and what was replaced or left out. */
+/* Appends lines on what is known about --config before a run: which node gets each file, how the
+ * test cluster differs from the files, and which settings were replaced or omitted. */
 void configuration_describe_plan(const struct trace_header *header, struct text *out);
-/* The describe_setup() of real systems and services.  Without --config it adds only what is
- * unexpected, such as a difference between the nodes. */
+/* Implements describe_setup() for real systems and services.  Without --config, appends only
+ * unexpected facts, such as settings that differ between nodes. */
 void configuration_describe(const struct finished_run *run, struct text *out);
-/* Adds a table of the changes and one of the settings, unless they would be empty. */
+/* Adds the tables of versions, files, changes and settings, omitting empty ones. */
 void configuration_add_tables(struct document *document, const struct run_record *record);
-/* Writes the members "config", "settings" and "versions", if the run has them. */
+/* Writes the JSON members "config", "settings" and "versions", if the run has them. */
 void configuration_write(const struct finished_run *run, struct writer *out);

@@ -1,4 +1,5 @@
-/* An event names only the rule of its line, so the advice is looked up here. */
+/* Formats quoted log lines.  An event names only the matching rule, so the advice is looked up
+ * here. */
 #include "systems/subject/report/quote_report.h"
 
 #include <string.h>
@@ -9,7 +10,7 @@
 #include "systems/subject/trace/log_quotes.h"
 #include "systems/subject/trace/state.h"
 
-/* The end of an error is enough to recognise it in a line that was shortened differently. */
+/* Errors are compared by suffix, because the two lines may have been truncated differently. */
 enum { MATCH_SUFFIX_BYTES = 32 };
 
 struct shown_line {
@@ -17,13 +18,13 @@ struct shown_line {
     struct node_set others;
     int64_t at_us;
     uint32_t count;
-    const struct quoted_exit *exit; /* NULL unless it reports one */
+    const struct quoted_exit *exit; /* NULL unless the line reports an exit */
     const char *text, *problem, *advice;
 };
 
 struct shown_lines {
-    struct log_quotes quotes;     /* owns the other texts */
-    struct line_matcher *matcher; /* owns the advice; NULL without memory or lines */
+    struct log_quotes quotes;     /* owns all strings except the advice */
+    struct line_matcher *matcher; /* owns the advice; NULL if out of memory or unused */
     int count;
     struct shown_line line[NODES_MAX + QUOTES_SHOWN_MAX];
 };
@@ -35,7 +36,7 @@ static bool ends_like(const char *text, const char *other) {
                NULL;
 }
 
-/* Returns the line of the exit whose error this quote is, or else a new one. */
+/* Returns the exit line that has the same error as `quote`, or else appends a new line. */
 static struct shown_line *find_or_add_line(struct shown_lines *self,
                                            const struct log_quote *quote) {
     for (struct shown_line *line = self->line; line < self->line + self->count; line++) {
@@ -53,7 +54,8 @@ static struct shown_line *find_or_add_line(struct shown_lines *self,
     return &self->line[self->count++];
 }
 
-/* Every exit is shown, and other lines fill the places that are left.  Close self->matcher. */
+/* Collects all exits, then fills the remaining slots with log lines.  The caller must close
+ * self->matcher. */
 static void collect(const struct finished_run *run, struct shown_lines *self) {
     const struct system_state *state = run->private_state;
     *self = (struct shown_lines){ .quotes = state->quotes };
@@ -68,8 +70,8 @@ static void collect(const struct finished_run *run, struct shown_lines *self) {
                                      exit, exit->error, "",          "" };
     }
 
-    /* No event tells of a start-up that has failed.  And the failure of a service is its own, as
-     * long as its store has a leader. */
+    /* A failed startup produces no event.  The store's logs are irrelevant to a service's failure
+     * as long as the store has a leader. */
     if (self->quotes.phase == QUOTES_START_UP)
         log_quotes_fail(&self->quotes);
     else if (state->has_store && !self->quotes.was_store_unavailable)

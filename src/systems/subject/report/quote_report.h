@@ -5,7 +5,7 @@
 #include "report/subject_report.h"
 #include "runtime/io/writer.h"
 
-/* See subject_report.quote_logs. */
+/* Appends the quoted lines; implements quote_logs of struct subject_report. */
 void quote_report_describe(const struct finished_run *run, struct text *out);
-/* Writes the member `log_lines`, if there are any; see assets/manual/traces.md. */
+/* Writes the JSON member `log_lines`, if there are any; see assets/manual/traces.md. */
 void quote_report_write(const struct finished_run *run, struct writer *out);

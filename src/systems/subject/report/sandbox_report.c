@@ -1,4 +1,4 @@
-/* Words the settings and the commands that real systems and services share. */
+/* Describes the settings and commands shared by real systems and services. */
 #include "systems/subject/report/sandbox_report.h"
 
 #include "core/base/node.h"
@@ -50,7 +50,7 @@ void sandbox_add_settings(struct document *document, const struct run_record *re
     configuration_add_tables(document, record);
 }
 
-/* What a command did, in words that follow the names of its nodes. */
+/* The effect of each command, as a phrase that follows the node names. */
 static const char *const effects[SYSTEM_COMMAND_NONE] = {
     [SYSTEM_COMMAND_CRASH_MANAGER] =
         "had only the manager killed, as with `kill -9`, while the other processes went on",
@@ -96,7 +96,7 @@ void sandbox_caption(const struct command *command, const struct command_context
 }
 
 bool sandbox_record_event(const struct run_record *record, const struct event *event) {
-    /* If another node has switched it on, its start is not the effect of a `revive`. */
+    /* If another node powered this one on, the start is not the effect of a `revive`. */
     return event->kind == EVENT_START && event->node < NODES_MAX &&
            system_state(&record->state)->node[event->node].is_powered_on_by_peer;
 }

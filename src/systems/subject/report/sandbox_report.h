@@ -1,4 +1,4 @@
-/* What the reports of real systems and of services have in common. */
+/* Report sections shared by real systems and services. */
 #pragma once
 
 #include <stdbool.h>
@@ -12,14 +12,14 @@
 #include "report/subject_report.h"
 #include "runtime/io/writer.h"
 
-/* Sets the phrases that hold for both. */
+/* Sets the report phrases common to both subjects. */
 void sandbox_customize_phrases(struct report_phrases *phrases);
-/* Adds the version of the system, the settings of the run, and then those of the system. */
+/* Adds the system's version, the run's settings and the servers' settings. */
 void sandbox_add_settings(struct document *document, const struct run_record *record);
-/* The caption() of both. */
+/* Implements caption() of struct subject_report. */
 void sandbox_caption(const struct command *command, const struct command_context *scene,
                      struct text *out);
-/* What the record_event() of both has in common. */
+/* Implements the shared part of record_event() of struct subject_report. */
 bool sandbox_record_event(const struct run_record *record, const struct event *event);
-/* Writes the members "system", "timeouts" and "client", and those of the configuration. */
+/* Writes the JSON members "system", "timeouts" and "client", and the configuration. */
 void sandbox_write_setup(const struct finished_run *run, struct writer *out);

@@ -1,4 +1,4 @@
-/* A service is measured by the work of its copies.  Their roles only lag behind that. */
+/* Reports on a service by the work of its instances, because their roles lag behind that work. */
 #include "systems/subject/report/service_report.h"
 
 #include <inttypes.h>
@@ -179,7 +179,7 @@ static void set_lane(struct run_record *record, int lane, int64_t from_us, enum 
     timeline_set(&record->timeline, lane, (struct lane_interval){ from_us, state, 0 });
 }
 
-/* Returns what the lane of a service's node shows while that does not work. */
+/* Returns the lane state of a node that is not working. */
 static enum lane_state state_without_work(const struct run_record *record, uint8_t node,
                                           int64_t now_us) {
     const enum lane_state state = run_record_lane_state(record, node, now_us);
@@ -198,7 +198,7 @@ static bool shows_work(const struct timeline *timeline, uint8_t node) {
     return count > 0 && interval[count - 1].state == LANE_WORKS;
 }
 
-/* Returns when the stretch of a copy ended that has just ceased to work. */
+/* Returns the end of the work interval of an instance that has just stopped working. */
 static int64_t worked_until_us(const struct work *work, uint8_t node) {
     int64_t until_us = work->instance[node].worked_us;
     for (uint8_t lock = 0; lock < work->lock_count && work->uses_begin_end; lock++)
@@ -206,7 +206,7 @@ static int64_t worked_until_us(const struct work *work, uint8_t node) {
     return until_us;
 }
 
-/* A copy's work is known only in hindsight, so its lane is set back to its first and last line. */
+/* Work is known only after the fact, so lanes are backdated to the first and last work line. */
 static void update_lanes(struct run_record *record, int64_t now_us) {
     const struct work *work = &system_state(&record->state)->work;
     const struct node_set working = work_all_workers(work, now_us - WORK_LAG_US);
@@ -217,7 +217,7 @@ static void update_lanes(struct run_record *record, int64_t now_us) {
         if (set_has(working, node))
             continue;
 
-        /* A single line gets a microsecond, so that it is seen. */
+        /* Give a single line one microsecond so that it is visible. */
         if (has_worked)
             set_lane(record, node, worked_until_us(work, node) + 1, LANE_STANDBY);
         set_lane(record, node, now_us, state_without_work(record, node, now_us));
@@ -245,7 +245,7 @@ void service_report_describe_work(const struct finished_run *run, struct text *n
         work_describe_method(work, notes);
 }
 
-/* Tells of the worst overlap, however short it was, and what was judged. */
+/* Appends the worst overlap, however short, and how the work was measured. */
 static void describe_result(const struct finished_run *run, struct text *notes,
                             struct text *details) {
     const struct system_state *state = run->private_state;
@@ -278,7 +278,7 @@ static void explain(const struct finished_run *run, struct text *out) {
     jobs_describe_caveat(&state->jobs, &state->work, out);
 }
 
-/* Tokens are strings, since not every reader of JSON has numbers of 64 bits. */
+/* Tokens are written as strings, because some JSON parsers cannot represent 64-bit integers. */
 static void write_token_conflict(const char *key, const struct token_conflict *conflict,
                                  const struct work *work, struct writer *out) {
     if (conflict->number == 0)

@@ -1,4 +1,4 @@
-/* What reports and results show of a service and its store. */
+/* The report and result sections of a service and its store. */
 #pragma once
 
 #include "core/base/text.h"
@@ -7,7 +7,8 @@
 
 extern const struct subject_report service_report;
 
-/* Writes the member `work`: how it was judged, what each lock has cost, and the worst overlap. */
+/* Writes the JSON member `work`: the measurement method, the metrics of each lock, and the worst
+ * overlap. */
 void service_report_write_work(const struct finished_run *run, struct writer *out);
-/* Tells of repeated and skipped jobs, and of what was judged. */
+/* Appends the repeated and skipped jobs, and how the work was measured. */
 void service_report_describe_work(const struct finished_run *run, struct text *notes);

@@ -1,4 +1,4 @@
-/* A real system is measured by the writes of its clients, and by the roles that its nodes tell. */
+/* Reports on a real system by its clients' writes and the roles that its nodes report. */
 #include "systems/subject/report/system_report.h"
 
 #include <ctype.h>
@@ -40,7 +40,7 @@
 #include "systems/subject/trace/work.h"
 #include "systems/subject/trace/writes.h"
 
-#define POLL_US (200 * US_PER_MS) /* between two questions for the role of a node */
+#define POLL_US (200 * US_PER_MS) /* role polling interval */
 #define POLLING_DELAY_NOTE                                                                         \
     "Each node was asked for its role five times a second. A change of role is therefore seen up " \
     "to 0.2 s late"
@@ -51,7 +51,7 @@
 
 /* ---- phrases ---- */
 
-/* Adds the title of the system and its version, without saying its name twice. */
+/* Appends the system's title and version without repeating its name. */
 static void name_system(const struct trace_header *header, struct text *out) {
     const struct system_setup *setup = system_setup(header);
     const char *versions = setup->upgrade_version[0] == '\0'
@@ -139,7 +139,7 @@ static void explain_settings(const struct system_setup *setup, const char *meani
                                    "it any options that the tester gave.";
 }
 
-/* For one's own system whose nodes print their work. */
+/* Sets the phrases for a custom system whose nodes print their work. */
 static void set_work_phrases(const struct system_setup *setup, struct report_phrases *phrases) {
     const char **meaning = phrases->setting;
     meaning[SETTING_WORKS] = "A node worked as the leader while it printed such lines.";
@@ -193,7 +193,7 @@ static void customize_phrases(const struct trace_header *header, struct report_p
 
 /* ---- sections ---- */
 
-/* Writes lines that say which client has measured, and what has happened to it. */
+/* Appends lines that name the measuring client and list its anomalies. */
 static void describe_client_notes(const struct summary *summary, const struct trace_header *header,
                                   struct text *out) {
     if (summary->downtime_us != SUMMARY_UNMEASURED)
@@ -216,7 +216,6 @@ static void add_client_notes(struct document *document, const struct summary *su
     }
 }
 
-/* Gives the downtime of each client, and the stale reads. */
 static void add_clients(struct document *document, const struct summary *summary) {
     struct text clients = text_local(300), stale = text_local(200);
     summary_describe_clients(summary, &clients);
@@ -232,7 +231,7 @@ static void add_clients(struct document *document, const struct summary *summary
         toupper((unsigned char)stale.data[0]), stale.data + 1);
 }
 
-/* Is the failover longer than the downtime, by no more than the polling of roles can explain? */
+/* Returns true if the failover exceeds the downtime by no more than the polling interval. */
 static bool is_failover_seen_late(const struct summary *summary) {
     const int64_t excess_us = summary->failover_us - summary->downtime_us;
     return summary->downtime_us > 0 && excess_us > 0 && excess_us <= POLL_US;
@@ -278,8 +277,8 @@ static bool record_event(struct run_record *record, const struct event *event) {
 
 /* ---- the result ---- */
 
-/* Writes the downtime of each client, and the stale reads.  Without the details it writes the first
- * only with an outside client, and the second only if there were any. */
+/* Appends the downtime of each client and the stale reads.  Without with_details, the downtime
+ * requires an external client, and stale reads appear only if there were any. */
 static void describe_clients(const struct summary *summary, bool with_details, struct text *out) {
     if (with_details || client_summary(summary)->has_external_client) {
         summary_describe_clients(summary, out);

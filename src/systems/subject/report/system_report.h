@@ -1,4 +1,4 @@
-/* What reports and results show of a real system and its clients. */
+/* The report and result sections of a real system and its clients. */
 #pragma once
 
 #include "core/trace/subject.h"

@@ -1,4 +1,5 @@
-/* The table of these conditions, and the judges of those about fencing, logs and actions. */
+/* The table of system conditions, and the evaluators for fencing, log, action and steady-state
+ * conditions. */
 #include "systems/subject/scenario/conditions.h"
 
 #include <stddef.h>
@@ -26,7 +27,7 @@
 
 /* ---- fencing ---- */
 
-/* From now on, only later fencings of these nodes count. */
+/* Discards earlier fencings of `nodes`, so that only later ones count. */
 static void reset_fence_counts(struct system_watch *data, const struct state *state,
                                struct node_set nodes) {
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
@@ -35,7 +36,6 @@ static void reset_fence_counts(struct system_watch *data, const struct state *st
     }
 }
 
-/* Returns those of the watch's targets that have been fenced. */
 static struct node_set fenced_targets(const struct system_watch *data, const struct state *state) {
     struct node_set fenced = SET_EMPTY;
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
@@ -50,7 +50,7 @@ static bool fencing_holds(const struct condition_query *query, struct condition_
     struct system_watch *data = system_watch(watch);
     const bool is_negated = system_condition_is(query->condition, SYSTEM_CONDITION_NEVER_FENCED);
 
-    /* A node that is fenced loses the role by which it was named. */
+    /* Resolve the targets only once, because a fenced node loses the role that selected it. */
     if (set_is_empty(data->fence_targets)) {
         data->fence_targets = query->who;
         if (is_negated)
@@ -122,8 +122,8 @@ static bool prepare_search(const struct condition_query *query, struct condition
     return true;
 }
 
-/* Returns the result of the search that the watch has asked for.  It is incomplete if there were no
- * logs to search, or if another search has taken its place. */
+/* Returns the result of the watch's search.  The result is incomplete if there were no logs to
+ * search, or if another search replaced it. */
 static enum search_result result_of_search(const struct condition_query *query,
                                            const struct condition_watch *watch) {
     const struct log_search *search = &system_state(query->state)->log_search;
@@ -229,7 +229,7 @@ static bool has_job_begun(const struct condition_query *query, struct condition_
 
 static const struct condition_evaluator job_evaluator = { .holds = has_job_begun };
 
-/* ---- the evidence of a survey ---- */
+/* ---- `served` and `steady` ---- */
 
 static struct node_set unhealthy_nodes(const struct condition_query *query,
                                        const struct condition_watch *watch) {

@@ -1,4 +1,4 @@
-/* The conditions that only a real system or a service has. */
+/* Scenario conditions specific to real systems and services. */
 #pragma once
 
 #include <stdbool.h>
@@ -32,11 +32,12 @@ static inline bool system_condition_is(const struct condition *condition,
     return condition->custom_info == &system_conditions[kind];
 }
 
-/* Is it about what clients write or read back? */
+/* Returns true if the condition is about the clients' writes or reads. */
 bool system_condition_needs_clients(const struct condition *condition);
-/* Returns why the setup of this run lacks anything else that the condition needs, or NULL. */
+/* Returns why the run's setup does not support the condition, or NULL.  Does not check for
+ * clients. */
 const char *system_condition_unsupported_reason(const struct condition *condition,
                                                 const struct trace_header *run);
 
-/* See subject_scenario.begin_watch(). */
+/* Implements begin_watch() of struct subject_scenario. */
 void system_begin_watch(struct condition_watch *watch, const struct state *state);

@@ -1,4 +1,4 @@
-/* The survey reports its faults in the order of these rows. */
+/* The fault table of real systems and services.  The survey reports faults in this order. */
 #include "systems/subject/scenario/faults.h"
 
 #include "core/scenario/faults.h"
@@ -86,7 +86,7 @@ const struct fault_template sandbox_faults[] = {
       SURVEY("The followers' clocks jump back by 90 s. Later the leader loses power.",
              .expected_impact = IMPACT_CLOCKS_MOVED, .priority = PRIORITY_LONG) },
 
-    /* Of a service, those that find most come first. */
+    /* Service faults, ordered by how many bugs they find. */
     { SURVEY_NO_FAULT, .based_on = "shutdown",
       SURVEY("The copies are left alone. Then a waiting one is restarted, as in a deployment.",
              .expected_impact = IMPACT_NODES_STOPPED, .scope = FOR_SERVICE,
@@ -148,7 +148,8 @@ const struct fault_template sandbox_faults[] = {
       SURVEY("The holder is shut down gracefully, with SIGTERM.",
              .expected_impact = IMPACT_NODES_STOPPED, .scope = FOR_SERVICE, .moves_leader = true,
              .priority = PRIORITY_QUICK) },
-    /* Not the store's clock: its step ends a lease early, which no service can prevent. */
+    /* The store's clock is left alone: a jump there ends a lease early, which no service can
+     * prevent. */
     { "clock-forward", .based_on = "clock-forward",
       SURVEY("The holder's clock jumps an hour ahead, and later back to the true time.",
              .expected_impact = IMPACT_CLOCKS_MOVED, .scope = FOR_SERVICE, .step = "1h") },

@@ -1,4 +1,5 @@
-/* Which statements suit a real system or a service, and how its nodes answer commands. */
+/* Validates scenario statements for real systems and services, and recognizes the responses to
+ * commands. */
 #include "systems/subject/scenario/statements.h"
 
 #include <stddef.h>
@@ -35,13 +36,12 @@
 #define CANNOT_HOLD                                                                                \
     "the packets of a real system cannot be held; after a `cut`, TCP sends them again"
 
-/* ---- what a system's file offers ---- */
+/* ---- adapter capabilities ---- */
 
 static const char *title_of(const struct system_setup *setup) {
     return setup->title[0] != '\0' ? setup->title : "this system";
 }
 
-/* Checks that a real system's file has this action. */
 static bool check_action(const struct system_setup *setup, const char *action,
                          struct statement_error *error) {
     const char *system = title_of(setup);
@@ -74,7 +74,6 @@ static bool check_action(const struct system_setup *setup, const char *action,
     return statement_fail(error, 1, "%s has no action `%s`: %s", system, action, available.data);
 }
 
-/* Checks that the system's file names the component that a command strikes. */
 static bool check_component(const struct system_setup *setup, const struct command *command,
                             struct statement_error *error) {
     const char *system = title_of(setup);
@@ -122,7 +121,7 @@ static bool check_target(const struct statement *self, const struct system_setup
 
 PRIVATE_DATA_FITS(struct action_names, struct completions);
 
-/* Offers the names of the actions, if the word at the cursor is the one after `call`. */
+/* Offers action names if the word at the cursor follows `call`. */
 static void complete_action(struct completions *completion, const struct trace_header *run,
                             const char *text, size_t cursor) {
     struct reader in;
@@ -136,14 +135,14 @@ static void complete_action(struct completions *completion, const struct trace_h
         completion_offer(completion, names->name[i], text, cursor);
 }
 
-/* ---- what suits a run ---- */
+/* ---- statement validation ---- */
 
 static bool needs_clients(const struct statement *statement) {
     return system_command_kind(&statement->command) == SYSTEM_COMMAND_READ ||
            system_condition_needs_clients(&statement->condition);
 }
 
-/* Returns why the sandboxes of this run cannot have the statement, or NULL. */
+/* Returns why this run does not support the statement, or NULL. */
 static const char *unsupported_reason(const struct statement *statement,
                                       const struct trace_header *run) {
     const struct command *command = &statement->command;
@@ -181,14 +180,14 @@ static bool system_supports(const struct statement *statement, const struct trac
     return statement_fail_if(error, unsupported_reason(statement, run));
 }
 
-/* Can the command strike a copy of the service, or have one as its target? */
+/* Returns true if the command's nodes or target can include an instance of the service. */
 static bool may_select_instance(const struct statement *statement, const struct trace_header *run) {
     const struct node_set named = set_union(statement->command.nodes, statement->command.target);
     return selectors_in_use(&statement->selectors, ~(unsigned)SELECTORS_STORE) ||
            !set_is_empty(set_minus(named, header_store(run)));
 }
 
-/* Does the command take a system that can fail over? */
+/* Returns true if the command requires a system that can fail over. */
 static bool needs_replicas(const struct command *command) {
     if (command_targets_component(command))
         return command_component(command) == COMPONENT_MANAGER;
@@ -216,7 +215,7 @@ static bool service_supports(const struct statement *statement, const struct tra
     return system_supports(statement, run, error);
 }
 
-/* ---- the requirements of a scenario ---- */
+/* ---- scenario requirements ---- */
 
 static bool needs_operator(const struct system_setup *setup, const char *fault) {
     return action_for_fault(setup->procedures, fault).data[0] != '\0';
@@ -264,7 +263,7 @@ static const char *unmet_reason(enum requirement requirement, const struct trace
     return NULL;
 }
 
-/* ---- answers ---- */
+/* ---- responses ---- */
 
 static struct node_set responding_nodes(const struct command *command, const struct state *state) {
     if (command_action(command) != NULL || command_targets_component(command))
@@ -272,7 +271,7 @@ static struct node_set responding_nodes(const struct command *command, const str
     if (command->kind != COMMAND_REVIVE)
         return SET_EMPTY;
 
-    /* In a node that runs, `revive` starts the manager. */
+    /* On a running node, `revive` starts the manager. */
     struct node_set found = SET_EMPTY;
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         const uint8_t manager = system_state(state)->node[node].component[COMPONENT_MANAGER];
@@ -283,8 +282,8 @@ static struct node_set responding_nodes(const struct command *command, const str
     return set_intersect(found, command->nodes);
 }
 
-/* `call` waits for the end of its action, but `resign` only for its beginning, so that faults can
- * strike during a switchover. */
+/* `call` waits for its action to end.  `resign` waits only for the start, so that faults can be
+ * injected during a switchover. */
 static bool is_response(const struct command *command, const struct event *event) {
     const struct system_event *payload = system_event(event);
     if (command->kind == COMMAND_REVIVE)

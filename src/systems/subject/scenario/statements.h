@@ -1,4 +1,4 @@
-/* What scenarios can ask of a real system and of a service. */
+/* Scenario support for real systems and services. */
 #pragma once
 
 #include "core/scenario/subject_scenario.h"

@@ -1,4 +1,4 @@
-/* Derives service and health from writes, from lines of work, or from roles. */
+/* Derives availability and health from writes, work lines or roles. */
 #include "systems/subject/scenario/steady.h"
 
 #include "core/base/node.h"
@@ -14,9 +14,10 @@
 #define MIN_WINDOW_US (3 * US_PER_S)
 #define OVERLAP_MARGIN_US (2 * US_PER_S)
 #define MAX_GAP_US (WRITES_LAG_US + WRITES_GAP_US) /* writes are reported in batches */
-#define JOB_START_SKEW_US (5 * US_PER_S) /* two copies begin the same job within this time */
+/* Maximum skew between two instances starting the same job. */
+#define JOB_START_SKEW_US (5 * US_PER_S)
 
-/* ---- service ---- */
+/* ---- availability ---- */
 
 struct node_set steady_reachable(const struct state *state) {
     const struct node_set voters =
@@ -37,7 +38,7 @@ struct node_set steady_reachable(const struct state *state) {
     return found;
 }
 
-/* Returns the client on the majority side that was served last; all zero if none was. */
+/* Returns the most recently served client on the majority side; all zero if there is none. */
 static struct client_writes latest_internal_client(const struct state *state) {
     const struct client_writes *client = system_state(state)->writes.client;
     const struct node_set reachable = steady_reachable(state);
@@ -94,7 +95,7 @@ void streak_update(struct streak *self, const struct state *state, int64_t now_u
     const struct system_state *system = system_state(state);
 
     if (state_store_is_unavailable(state)) {
-        *self = streak_begin(now_us); /* no lock protects such work */
+        *self = streak_begin(now_us); /* work without a store is not protected by a lock */
     } else if (state_is_measured_by_work(state)) {
         extend_streak(self, last_work_us(&system->work, steady_reachable(state), now_us),
                       time_max(longest_idle_us(&system->work), MAX_GAP_US));
@@ -121,7 +122,7 @@ void streak_update(struct streak *self, const struct state *state, int64_t now_u
 
 bool streak_reaches(const struct streak *self, const struct state *state, int64_t until_us,
                     int64_t now_us) {
-    /* A job stands for its whole period, even if it begins a little early. */
+    /* A job covers its whole period, even if it begins a little early. */
     const int64_t slack_us = system_state(state)->work.every_us / 2;
     return self->first_us != TIME_NEVER && now_us >= until_us &&
            self->last_us + slack_us >= until_us;
@@ -159,7 +160,7 @@ const char *steady_unserved_text(const struct state *state) {
 
 /* ---- health ---- */
 
-/* Returns what is wrong with a node that is known only by its output, or NULL. */
+/* Returns the problem of a node that is observed only through its output, or NULL. */
 static const char *worker_problem(const struct state *state, uint8_t node, int64_t now_us) {
     const struct work *work = &system_state(state)->work;
     const char *role = state->node[node].role_name;
@@ -175,8 +176,8 @@ static const char *worker_problem(const struct state *state, uint8_t node, int64
                : NULL;
 }
 
-/* Returns the copies that are being restarted after an exit.  Some services exit whenever the lock
- * is taken, so that counts only if another standby has kept running since from_us. */
+/* Returns the instances that are restarting after an exit.  Some services exit whenever the lock is
+ * taken, so restarts count only if another standby has been running since from_us. */
 static struct node_set crashing_instances(const struct state *state, int64_t from_us,
                                           int64_t now_us) {
     const struct work *work = &system_state(state)->work;

@@ -1,4 +1,4 @@
-/* What a real system or a service adds to the watch of a condition. */
+/* Private data of a condition watch for real systems and services. */
 #pragma once
 
 #include <stdbool.h>
@@ -10,22 +10,24 @@
 #include "systems/subject/scenario/steady.h"
 #include "systems/subject/trace/writes.h"
 
-/* What `writes` asks of the clients.  The times are those of writes, whose events come later. */
+/* What the condition `writes` requires of the clients.  Times refer to the writes, not to their
+ * delayed events. */
 struct write_requirement {
-    struct node_set nodes; /* each of their clients; empty: the outside client, or else any one */
-    int64_t from_us;       /* only a write that was asked for since then counts */
-    int64_t deadline_us;   /* it must have been acknowledged by then; TIME_NEVER: at any time */
-    int64_t duration_us;   /* writes must go on for so long without a pause */
+    /* Each of their clients; empty: the external client, or else any client. */
+    struct node_set nodes;
+    int64_t from_us;     /* only writes requested since then count */
+    int64_t deadline_us; /* for the acknowledgement; TIME_NEVER: none */
+    int64_t duration_us; /* how long writes must continue without a gap */
     bool is_met[CLIENTS_MAX];
 };
 
 struct system_watch {
-    uint64_t stale_reads;   /* those that an earlier `no stale reads` has answered for */
-    uint64_t search_number; /* of the search in the logs that it has asked for; 0: none */
+    uint64_t stale_reads;                 /* already reported by an earlier `no stale reads` */
+    uint64_t search_number;               /* of the watch's log search; 0: none */
     struct write_requirement requirement; /* of `writes` and `no writes` */
-    uint32_t fence_count[NODES_MAX];      /* so many fencings of each node do not count */
-    struct node_set fence_targets; /* WHO of a condition about fencing, once it means any node */
-    struct streak streak;          /* of `served` and `steady` */
+    uint32_t fence_count[NODES_MAX];      /* earlier fencings of each node, which do not count */
+    struct node_set fence_targets;        /* WHO of a fencing condition, once it matches a node */
+    struct streak streak;                 /* of `served` and `steady` */
 };
 PRIVATE_DATA_FITS(struct system_watch, struct condition_watch);
 #define system_watch(watch) PRIVATE_DATA(struct system_watch, watch)

@@ -1,4 +1,5 @@
-/* Writes and work are reported a while after they happen, so all of this is judged in hindsight. */
+/* Workload conditions.  Writes and work are reported with a delay, so they are checked after the
+ * fact. */
 #include "systems/subject/scenario/workload.h"
 
 #include <stddef.h>
@@ -21,9 +22,8 @@
 #include "systems/subject/trace/work.h"
 #include "systems/subject/trace/writes.h"
 
-/* ---- are the clients served? ---- */
+/* ---- `writes` and `no writes` ---- */
 
-/* Is the demand about this client? */
 static bool applies_to_client(const struct state *state,
                               const struct write_requirement *requirement, uint8_t client) {
     const struct node_set with_client = system_state(state)->with_client;
@@ -33,8 +33,8 @@ static bool applies_to_client(const struct state *state,
                                                            : set_has(with_client, client);
 }
 
-/* Returns where the client's latest run of writes without a pause begins, but not before the
- * demand.  A first write within WRITES_GAP_US leaves no pause. */
+/* Returns the start of the client's latest gapless series of writes, but no earlier than
+ * requirement->from_us.  A first write within WRITES_GAP_US leaves no gap. */
 static int64_t streak_start_us(const struct client_writes *client,
                                const struct write_requirement *requirement) {
     return client->streak_start_us <= requirement->from_us + WRITES_GAP_US
@@ -49,14 +49,13 @@ static bool meets_requirement(const struct client_writes *client,
            client->last_us >= streak_start_us(client, requirement) + requirement->duration_us;
 }
 
-/* Takes in which clients meet the demand by now.  Call it after each event. */
+/* Records which clients meet the requirement.  Call after each event. */
 static void update_requirement(const struct state *state, struct write_requirement *requirement) {
     for (uint8_t client = 0; client < CLIENTS_MAX; client++)
         requirement->is_met[client] |=
             meets_requirement(&system_state(state)->writes.client[client], requirement);
 }
 
-/* Is the demand met? */
 static bool has_writes(const struct state *state, const struct write_requirement *requirement) {
     bool any = false, all = true;
     for (uint8_t client = 0; client < CLIENTS_MAX; client++) {
@@ -69,8 +68,8 @@ static bool has_writes(const struct state *state, const struct write_requirement
     return any && (all || set_is_empty(requirement->nodes));
 }
 
-/* Is the demand about some client, and has none of those met it?  If not, and `reason` is not NULL,
- * it adds "; ..." to that. */
+/* Returns true if the requirement applies to some client and no such client has met it.  Otherwise
+ * appends "; ..." to `reason`, unless that is NULL. */
 static bool has_no_writes(const struct state *state, const struct write_requirement *requirement,
                           struct text *reason) {
     bool has_client = false;
@@ -92,7 +91,7 @@ static bool has_no_writes(const struct state *state, const struct write_requirem
     return has_client;
 }
 
-/* Is it known at now_us that the writes have not gone on without a pause since the demand began? */
+/* Returns true if a gap in the writes since requirement->from_us is known at now_us. */
 static bool writes_have_paused(const struct state *state,
                                const struct write_requirement *requirement, int64_t now_us) {
     bool any = false, all = true;
@@ -113,7 +112,7 @@ static bool writes_have_paused(const struct state *state,
     return set_is_empty(requirement->nodes) ? all : any;
 }
 
-/* Adds "; ..." about the clients that do not meet the demand. */
+/* Appends "; ..." for the clients that do not meet the requirement. */
 static void add_unserved(const struct state *state, const struct write_requirement *requirement,
                          struct text *out) {
     if (set_is_empty(requirement->nodes) && !system_state(state)->writes.has_external_client) {
@@ -142,8 +141,8 @@ static void add_unserved(const struct state *state, const struct write_requireme
     }
 }
 
-/* The nodes are those that WHO stands for when it first stands for any.  `writes` holds until a
- * pause is known, so only an `expect` with `for` fails before its end. */
+/* WHO is resolved once, when it first matches a node.  `writes` holds until a gap is known, so only
+ * an `expect` with `for` can fail early. */
 static int64_t poll_writes(const struct condition_query *query, struct condition_watch *watch) {
     const struct condition *condition = query->condition;
     const struct state *state = query->state;
@@ -220,7 +219,7 @@ static bool prepare_read(const struct condition_query *query, struct condition_w
     return request_read(query->state, out);
 }
 
-/* Have the clients read their writes back since this condition was first checked? */
+/* Returns true if the clients have read back their writes since the watch began. */
 static bool is_read_back(const struct condition_query *query, const struct condition_watch *watch) {
     return system_state(query->state)->writes.checked_us >= watch->started_us;
 }
@@ -249,7 +248,7 @@ const struct condition_evaluator lost_writes_evaluator = {
     .explain = explain_read,
 };
 
-/* Clients that have never had an answer have shown nothing. */
+/* The condition needs at least one successful lookup. */
 static bool reads_are_fresh(const struct condition_query *query, struct condition_watch *watch) {
     const struct stale_reads *stale = &system_state(query->state)->stale;
     return is_read_back(query, watch) && stale->lookups > 0 &&
@@ -295,7 +294,7 @@ static bool clients_have_caught_up(const struct condition_query *query,
     if (!system_state(query->state)->has_clients)
         return true;
 
-    /* A shorter time than WRITES_GAP_US between two writes is no outage, so look again then. */
+    /* A gap shorter than WRITES_GAP_US is no outage, so check again after that time. */
     if (query->condition->kind == CONDITION_OUTAGE)
         *next_check_us = query->now_us + WRITES_GAP_US;
     return is_read_back(query, watch);
@@ -316,7 +315,7 @@ static bool work_has_caught_up(const struct condition_query *query,
         return now_us >= *next_check_us;
     }
 
-    /* Only its next work shows that a service has not just stopped working. */
+    /* Only the next work line proves that the service has not just stopped. */
     const struct availability current = state_availability(query->state, now_us);
     const int64_t worked_us = work_metrics(&system_state(query->state)->work, now_us).worked_us;
     if (set_is_empty(current.serving) || worked_us >= time_min(watch->started_us, now_us))

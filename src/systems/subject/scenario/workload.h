@@ -1,4 +1,5 @@
-/* Judges conditions by what the clients of a real system see, or by the work of a service. */
+/* Evaluates conditions on the writes and reads of a real system's clients, or on the work of a
+ * service. */
 #pragma once
 
 #include "core/scenario/subject_scenario.h"
@@ -8,5 +9,5 @@ extern const struct condition_evaluator writes_evaluator;      /* `writes` and `
 extern const struct condition_evaluator lost_writes_evaluator; /* `nothing lost` */
 extern const struct condition_evaluator stale_reads_evaluator; /* `no stale reads` */
 
-/* See struct subject_scenario. */
+/* Implements `meter` of struct subject_scenario. */
 const struct condition_meter *workload_meter(const struct state *state);

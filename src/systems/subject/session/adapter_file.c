@@ -1,4 +1,4 @@
-/* Finds, reads and calls the file of a real system or of a store. */
+/* Finds, loads and calls the adapter of a real system or store. */
 #include "systems/subject/session/adapter_file.h"
 
 #include <stdio.h>
@@ -34,12 +34,11 @@
 #include "systems/subject/trace/configuration.h"
 #include "systems/system.h"
 
-#define VERB_TIMEOUT_NS (60 * NS_PER_S) /* the timeout of a verb that runs outside the sandboxes   \
-                                         */
+#define VERB_TIMEOUT_NS (60 * NS_PER_S) /* for verbs that run outside the sandboxes */
 #define PYTHON_FOLDER "python"          /* in package_folder() */
 enum { SCRIPT_METADATA_BYTES = 2048, IMPORTS_BYTES = 16384, VERB_OUTPUT_BYTES_MAX = 4 << 20 };
 
-/* ---- the file --------------------------------------------------------------------------- */
+/* ---- lookup ---- */
 
 bool adapter_file_next_value(const char **at, const char *key, struct text *out) {
     const char *begin = text_temp("\n# %s: ", key), *line = strstr(*at, begin);
@@ -61,7 +60,7 @@ struct metadata_value adapter_file_value(const struct adapter_file *file, const 
 }
 
 void adapter_file_warn_misspelled_keys(const struct adapter_file *file) {
-    /* This cannot be an error, because it may be just a comment. */
+    /* Only warn, because the line may be an ordinary comment. */
     static const char *const keys[] = {
         "install",        "nodes",           "minimum-nodes",    "voters",
         "failover",       "overlap",         "timeouts",         "client",
@@ -108,7 +107,7 @@ void adapter_file_from_builtin(const struct builtin *builtin, const char *comman
                                   .options = command + strcspn(command, " ") };
 }
 
-/* Reads the beginning of a regular file into out[0, bytes), after a newline, so that each line
+/* Reads the beginning of a regular file into out[0, bytes).  Prepends a newline, so that every line
  * follows one. */
 static void read_beginning(const char *path, char *out, size_t bytes) {
     struct stat status;
@@ -121,7 +120,7 @@ static void read_beginning(const char *path, char *out, size_t bytes) {
     fclose(file);
 }
 
-/* Is file->path the file of a system?  Sets file->is_class. */
+/* Returns true if file->path is an adapter.  Sets file->is_class. */
 static bool is_adapter(struct adapter_file *file) {
     char text[IMPORTS_BYTES];
     read_beginning(file->path, text, sizeof text);
@@ -181,10 +180,10 @@ void adapter_file_add_path(const struct adapter_file *file, struct text *out) {
     text_add(out, ":/usr/sbin:/sbin");
 }
 
-/* ---- calling it ------------------------------------------------------------------------- */
+/* ---- running verbs ---- */
 
-/* A worker uses the package that its parent has unpacked and compiled, and so also the parent's
- * cached answers. */
+/* A worker uses the package that its parent has unpacked and compiled, so it also shares the
+ * parent's cached results. */
 static const char *package_folder(void) {
     const struct launcher *launcher = &programs_launcher;
     return launcher->parent_folder[0] != '\0' ? launcher->parent_folder : launcher->folder;
@@ -205,7 +204,7 @@ static enum err unpack_package(struct err_info *info) {
     return err;
 }
 
-/* Adds the words before the verb. */
+/* Appends the part of the command before the verb. */
 static void add_program(const struct adapter_file *file, struct text *out) {
     const struct metadata_value interpreter = adapter_file_value(file, "interpreter");
     const bool has_interpreter = file->is_class && interpreter.data[0] != '\0';
@@ -235,8 +234,7 @@ enum err adapter_file_format_command(const struct adapter_file *file, const char
     add_program(file, &text);
     text_addf(&text, " %s", verb);
 
-    /* The options are what the user wrote after the file's name.  A script's `version` takes none.
-     */
+    /* Pass on the options that follow the adapter's name.  A script's `version` takes none. */
     if (file->is_class || !text_equal(verb, "version"))
         scoped_options_add_common(file->options, &text);
     if (err == ERR_NONE && text.truncated)
@@ -244,14 +242,14 @@ enum err adapter_file_format_command(const struct adapter_file *file, const char
     return err;
 }
 
-/* What a verb has printed outside the sandboxes. */
+/* The result of a verb that ran outside the sandboxes. */
 struct verb_result {
-    const char *lines; /* each after a newline; never freed; NULL: it has failed */
-    int status;        /* as a shell reports it; 0 if it has not ended */
+    const char *lines; /* each preceded by a newline; never freed; NULL on failure */
+    int status;        /* as a shell reports it; 0 on timeout */
     char reason[sizeof(struct err_info)]; /* of a failure */
 };
 
-/* Reads the output of a process until it ends.  Returns false if that takes too long. */
+/* Reads the output of a process until it exits.  Returns false on timeout. */
 static bool read_output(struct process *process, struct buffer *out) {
     const int64_t until_ns = sys_real_ns() + VERB_TIMEOUT_NS;
     enum process_read_result status = PROCESS_NO_DATA;
@@ -270,7 +268,7 @@ static bool read_output(struct process *process, struct buffer *out) {
     return status == PROCESS_EXITED;
 }
 
-/* Waits for a verb that has been started.  If it succeeds, its lines are cached under `key`. */
+/* Waits for a started verb.  On success, caches its output under `key`. */
 static enum err await_verb(struct process *process, const char *key, struct verb_result *out,
                            struct err_info *info) {
     struct text reason = text_init(out->reason, sizeof out->reason);
@@ -292,7 +290,7 @@ static enum err await_verb(struct process *process, const char *key, struct verb
     return process->no_memory ? err_describe(info, ERR_NO_MEMORY, "out of memory") : ERR_NONE;
 }
 
-/* Adds a shell command that sets the variables of a verb outside the sandboxes, but for PATH. */
+/* Appends a shell command that exports the verb's environment variables, except PATH. */
 static void add_exports(const struct adapter_file *file, struct text *out) {
     const bool has_files = file->config_files[0] != '\0';
     const char *names = has_files && file->first_node == 0 ? file->programs->names : "";
@@ -310,8 +308,8 @@ static void add_exports(const struct adapter_file *file, struct text *out) {
     text_add(out, "; ");
 }
 
-/* Runs a verb outside the sandboxes, unless the same call has succeeded before.  `more_options`
- * follow those for all nodes.  A verb that fails is no error here. */
+/* Runs a verb outside the sandboxes, or returns the cached result of the same call.  `more_options`
+ * follow the options common to all nodes.  A failing verb is reported in *out, not as an error. */
 static enum err run_verb(const struct adapter_file *file, const char *verb,
                          const char *more_options, struct verb_result *out, struct err_info *info) {
     char call[PROGRAM_COMMAND_BYTES];
@@ -348,7 +346,7 @@ static enum err run_verb(const struct adapter_file *file, const char *verb,
     return err;
 }
 
-/* Sets *lines to the answer of a class to a verb that needs nothing installed but Python. */
+/* Sets *lines to a class's output for a verb that needs only Python to be installed. */
 static enum err run_class_verb(const struct adapter_file *file, const char *verb,
                                const char **lines, struct err_info *info) {
     const char *name = file->builtin != NULL ? file->builtin->name : file->path;
@@ -379,7 +377,7 @@ enum err adapter_file_verb_output(const struct builtin *builtin, const char *ver
     return err;
 }
 
-/* ---- its head --------------------------------------------------------------------------- */
+/* ---- metadata ---- */
 
 static enum err load_class(struct adapter_file *file, struct err_info *info) {
     const enum err err = run_class_verb(file, "describe", &file->metadata, info);
@@ -442,10 +440,10 @@ enum err adapter_file_load(struct adapter_file *file, const struct programs *pro
                         adapter_file_value(file, "system").data);
 }
 
-/* ---- is it installed? ------------------------------------------------------------------- */
+/* ---- version and installation ---- */
 
-/* Is this last line of stderr an exception that no missing package explains?  A Python that is too
- * old for the file causes these, too. */
+/* Returns true if this last line of stderr is an exception that a missing package cannot explain.
+ * An outdated Python causes these too. */
 static bool is_python_bug(const char *line) {
     static const char *const names[] = { "SyntaxError:", "IndentationError:", "NameError:",
                                          "AttributeError:", "TypeError:" };
@@ -489,7 +487,7 @@ static void read_configuration(const struct adapter_file *file, struct system_se
     }
 }
 
-/* Sets *lines to the output of `version`, without the newline that it begins with. */
+/* Sets *lines to the output of `version`, without the leading newline. */
 static enum err run_version_verb(const struct adapter_file *file, const char *more_options,
                                  const char **lines, struct err_info *info) {
     struct verb_result result;
@@ -516,7 +514,8 @@ static enum err run_version_verb(const struct adapter_file *file, const char *mo
                         install.data[0] != '\0' ? "; to install it: " : "", install.data);
 }
 
-/* Adds a node's version to `system`, unless that has it.  A second line is that of `upgrade-to`. */
+/* Appends a node's version to setup->system unless it is already there.  A second line is the
+ * version of `upgrade-to`. */
 static void add_version(const char *lines, struct system_setup *setup) {
     const size_t length = strcspn(lines, "\n"), known = strlen(setup->system);
     const char *version = text_temp("%.*s", (int)length, lines);

@@ -1,7 +1,9 @@
-/* The file of a real system or of a store: a program, built in or the user's, that is called with a
- * verb.  Its head has lines such as "# system: etcd".  A script begins with them, and a class of
- * the Python package prints them for the verb `describe`.  assets/manual/embedded.md has the
- * contract. */
+/* Finds and calls the adapter of a real system or store.  An adapter is a built-in or user-supplied
+ * program that is called with a verb.
+ *
+ * Its metadata consists of lines such as "# system: etcd".  A script has them at the top; a class
+ * of the Python package prints them for the verb `describe`.  See assets/manual/embedded.md.
+ */
 #pragma once
 
 #include <limits.h>
@@ -18,61 +20,64 @@
 #include "runtime/program/launcher.h"
 
 struct adapter_file {
-    const char *metadata;    /* never freed; "": there is no such file, or it is not loaded */
-    bool is_class;           /* of the Python package */
-    bool has_short_timeouts; /* they are asked for */
+    const char *metadata;    /* never freed; "" if there is no adapter or it is not loaded */
+    bool is_class;           /* implemented as a class of the Python package */
+    bool has_short_timeouts; /* short timeouts are requested */
     char config_files[CONFIG_FILES_BYTES]; /* the value of CONFIG_FILES */
     const struct programs *programs;       /* borrowed by adapter_file_load(); NULL before that */
-    uint8_t first_node;                    /* of the system; the nodes before it are a service's */
-    const struct builtin *builtin;         /* NULL: the user's */
-    char path[PATH_MAX];                   /* of the user's */
-    const char *command, *options; /* borrowed: what the user gave, and the rest after the file */
+    uint8_t first_node; /* the system's first node; earlier nodes are service instances */
+    const struct builtin *builtin; /* NULL for a user's adapter */
+    char path[PATH_MAX];           /* of a user's adapter */
+    /* Borrowed: the user's command, and its part after the adapter. */
+    const char *command, *options;
 };
 
 struct metadata_value {
     char data[700];
 };
 
-/* Finds the system's file that a command names.  It is a built-in one, or the command's first word,
- * or the second after an interpreter.  False: none of these has a line "# system:" or imports from
- * the Python package. */
+/* Finds the adapter that `command` names: a built-in one, the first word, or the second word after
+ * an interpreter.  Returns false if none of these has a "# system:" line or imports the Python
+ * package. */
 bool adapter_file_find(const char *command, struct adapter_file *out);
-/* Takes a built-in file, for which the first word of the command stands. */
+/* Initializes *out for a built-in adapter, named by the first word of `command`. */
 void adapter_file_from_builtin(const struct builtin *builtin, const char *command,
                                struct adapter_file *out);
-/* Gets the head, for the timeouts and the --config of `programs`.  It must follow either function
- * above before those below are used.  ERR_USAGE: the file refuses its options or that
- * configuration.  Other errors as programs_open(). */
+/* Loads the metadata for the timeouts and --config files of `programs`.  Call after one of the two
+ * functions above, and before any below.  Returns ERR_USAGE if the adapter rejects its options or
+ * the configuration, or an error of programs_open(). */
 enum err adapter_file_load(struct adapter_file *file, const struct programs *programs,
                            uint8_t first_node, struct err_info *info);
 
-/* Returns the VALUE of the first line "# KEY: VALUE" in the head, or "". */
+/* Returns the VALUE of the first metadata line "# KEY: VALUE", or "". */
 struct metadata_value adapter_file_value(const struct adapter_file *file, const char *key);
-/* For a key that repeats: adds the VALUE of its next line to `out`, and moves *at, which begins as
- * file->head, past it.  False: there is no more. */
+/* Iterates over a repeated key: appends the next VALUE to `out` and advances *at, which starts at
+ * the beginning of the metadata.  Returns false at the end. */
 bool adapter_file_next_value(const char **at, const char *key, struct text *out);
-/* Warns once of each line in the head that was probably meant as a key. */
+/* Warns about metadata lines that look like misspelled keys, once per process. */
 void adapter_file_warn_misspelled_keys(const struct adapter_file *file);
-/* Sets a setting in *out to the default in the head, if it has one.  A line may have two values,
- * for short and for default timeouts, as `failover` does.  A bad value is ERR_USAGE. */
+/* Sets `setting` in *out to the default from the metadata, if there is one.  A line such as
+ * `failover` may have two values, for short and default timeouts.  Returns ERR_USAGE for an invalid
+ * value. */
 enum err adapter_file_apply_default(const struct adapter_file *file, enum setting setting,
                                     bool has_default_timeouts, struct settings *out,
                                     struct err_info *info);
 
-/* Adds the value of PATH for the file's commands.  If its `install` line names a folder (-p
- * FOLDER), that folder's bin comes first, so that no environment has to be activated.  Servers are
- * often in sbin, which comes last. */
+/* Appends the PATH for the adapter's commands.  If the `install` line names a folder (-p FOLDER),
+ * its bin comes first, so that no environment has to be activated.  The sbin folders come last. */
 void adapter_file_add_path(const struct adapter_file *file, struct text *out);
-/* Writes the shell command "PYTHONPATH=... exec FILE VERB OPTIONS", with which the file finds the
- * Python package.  programs_launcher must be open.  Errors as programs_unpack(). */
+/* Formats the shell command "PYTHONPATH=... exec FILE VERB OPTIONS".  programs_launcher must be
+ * open.  Returns the errors of programs_unpack(). */
 enum err adapter_file_format_command(const struct adapter_file *file, const char *verb,
                                      char out[PROGRAM_COMMAND_BYTES], struct err_info *info);
-/* Sets *out, which is never freed, to what a built-in class prints for the verb `help` or `new`. */
+/* Sets *out (never freed) to the output of a built-in class for the verb `help` or `new`. */
 enum err adapter_file_verb_output(const struct builtin *builtin, const char *verb, const char **out,
                                   struct err_info *info);
-/* Calls the file with `version` for these nodes, and fills in `system`, `upgrade_version`, `title`,
- * `changes` and `remedy` of *programs.  ERR_USAGE: it is not installed, or rejects its options. */
+/* Runs the verb `version` for `nodes`, and fills in `system`, `upgrade_version`, `title`, `changes`
+ * and `advice` of the setup in *programs.  Returns ERR_USAGE if the system is not installed or the
+ * adapter rejects its options. */
 enum err adapter_file_query_version(const struct adapter_file *file, struct node_set nodes,
                                     struct programs *programs, struct err_info *info);
-/* Loads the file.  Adds its version, or "not installed", and the command that installs it. */
+/* Loads the adapter, and appends the system's version (or "not installed") and its install
+ * command. */
 void adapter_file_describe(struct adapter_file *file, struct text *version, struct text *install);

@@ -1,4 +1,4 @@
-/* Reads and checks the further verbs of a system's file. */
+/* Parses and validates the optional verbs of an adapter. */
 #include "systems/subject/session/adapter_verbs.h"
 
 #include <signal.h>
@@ -27,7 +27,7 @@ static enum err reject(const struct adapter_file *file, const char *key, const c
                         adapter_file_value(file, key).data, reason);
 }
 
-/* Reads the names on the line of this key into a list of actions, list[0, ACTION_LIST_BYTES). */
+/* Parses the action names under `key` into list[0, ACTION_LIST_BYTES). */
 static enum err read_names(const struct adapter_file *file, const char *key, char *list,
                            struct err_info *info) {
     const struct metadata_value value = adapter_file_value(file, key);
@@ -50,7 +50,6 @@ static enum err read_names(const struct adapter_file *file, const char *key, cha
     return ERR_NONE;
 }
 
-/* Reads the steps that run once into list[0, ACTION_LIST_BYTES). */
 static enum err read_steps(const struct adapter_file *file, char *list, struct err_info *info) {
     const enum err err = read_names(file, "once", list, info);
     const struct action_names names = action_names(list);
@@ -63,7 +62,7 @@ static enum err read_steps(const struct adapter_file *file, char *list, struct e
     return err;
 }
 
-/* Reads a line that names some of the file's actions into list[0, ACTION_LIST_BYTES). */
+/* Parses a subset of the adapter's actions into list[0, ACTION_LIST_BYTES). */
 static enum err read_action_subset(const struct adapter_file *file, const char *key,
                                    const char *actions, char *list, struct err_info *info) {
     const enum err err = read_names(file, key, list, info);
@@ -125,7 +124,7 @@ static enum err read_procedures(const struct adapter_file *file, const char *key
     return ERR_NONE;
 }
 
-/* Reads the text by which a component's processes are known. */
+/* Reads the text that identifies a component's processes. */
 static enum err read_component(const struct adapter_file *file, enum component component,
                                struct programs *programs, struct err_info *info) {
     const struct metadata_value value = adapter_file_value(file, component_name(component));
@@ -179,7 +178,6 @@ bool adapter_verbs_need_root(const struct adapter_file *file) {
     return action_is_listed(adapter_file_value(file, "user").data, "root");
 }
 
-/* Reads the signal with which the server is shut down. */
 static enum err read_stop_signal(const struct adapter_file *file, int *number,
                                  struct err_info *info) {
     const struct metadata_value value = adapter_file_value(file, "stop-server");

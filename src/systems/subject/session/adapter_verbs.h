@@ -1,5 +1,5 @@
-/* The lines in the head of a system's file that give it further verbs (`# actions:`, `# manager:`,
- * `# once:`), and the one that says who runs them (`# user:`). */
+/* Parses the adapter metadata that declares optional verbs (`# actions:`, `# manager:`, `# once:`)
+ * and the user that runs them (`# user:`). */
 #pragma once
 
 #include <stdbool.h>
@@ -9,14 +9,15 @@
 #include "systems/subject/session/adapter_file.h"
 #include "systems/system.h"
 
-/* Checks these lines, and sets `actions` and `component` of *programs.  A bad one is ERR_USAGE. */
+/* Validates these lines, and sets `actions` and `component` of the setup in *programs.  Returns
+ * ERR_USAGE for an invalid line. */
 enum err adapter_verbs_read(const struct adapter_file *file, struct programs *programs,
                             struct err_info *info);
 
-/* Sets the members of *config that follow from these lines.  Errors as adapter_verbs_read() and
- * adapter_file_format_command(). */
+/* Sets the members of *config that depend on these lines.  Returns the errors of
+ * adapter_verbs_read() and adapter_file_format_command(). */
 enum err adapter_verbs_configure(const struct adapter_file *file, struct system_config *config,
                                  struct err_info *info);
 
-/* Do the file's commands run as user 0? */
+/* Returns true if the adapter's commands run as user 0. */
 bool adapter_verbs_need_root(const struct adapter_file *file);

@@ -1,9 +1,10 @@
 /* Decides how many nodes a real system has, and of which kinds.
  *
- * The line "# kinds: witness D=monitor" of a system's file lists the kinds that the file supports.
- * Where it names a node, too, that is the default of the setting.  The line
- * "# config-nodes: 5" has the number of nodes that the files of --config describe.
- * "# proxy-file: LETTERS\tNAME" is a haproxy.cfg for those nodes, or else for all proxies. */
+ * The metadata line "# kinds: witness D=monitor" lists the kinds that the adapter supports; an
+ * entry that names a node is also a default.  "# config-nodes: 5" is the number of nodes that the
+ * --config files describe.  "# proxy-file: LETTERS\tNAME" is a haproxy.cfg for those nodes, or else
+ * for all proxies.
+ */
 #include "systems/subject/session/cluster_shape.h"
 
 #include <string.h>
@@ -23,7 +24,7 @@
 #include "systems/subject/session/systems.h"
 #include "systems/subject/trace/configuration.h"
 
-/* Reads the line "# kinds:".  Sets supported[] for each kind in it, and the default in *own. */
+/* Parses "# kinds:".  Sets supported[] for each listed kind, and the defaults in *declared. */
 static enum err read_kinds(const struct adapter_file *file, bool supported[KIND_COUNT],
                            struct settings *declared, struct err_info *info) {
     const struct metadata_value value = adapter_file_value(file, "kinds");
@@ -53,7 +54,6 @@ static enum err read_kinds(const struct adapter_file *file, bool supported[KIND_
                         adapter_file_value(file, "system").data, value.data, error.message);
 }
 
-/* Checks that the file can run each kind that the settings ask for. */
 static enum err check_supported(const struct adapter_file *file, const bool supported[KIND_COUNT],
                                 const struct kinds *kinds, struct err_info *info) {
     struct text known = text_local(64);
@@ -75,15 +75,15 @@ static enum err check_supported(const struct adapter_file *file, const bool supp
     return ERR_NONE;
 }
 
-/* Does the number of nodes give way to the kinds?  It does unless it was given in the same place,
- * or on the command line, which overrides a scenario. */
+/* Returns true if the node count may be raised to fit the kinds: it is unset, or it comes from a
+ * scenario while the kinds come from the command line. */
 static bool may_grow(const struct settings *settings) {
     return !settings_have(settings, SETTING_NODES) ||
            (settings_have(settings, SETTING_KINDS) && settings->line[SETTING_NODES] > 0 &&
             settings->line[SETTING_KINDS] == 0);
 }
 
-/* The file's "# nodes:" is also the least that will do, unless it has "# minimum-nodes:". */
+/* The minimum is "# minimum-nodes:", or else "# nodes:". */
 static enum err check_minimum(const struct adapter_file *file, const struct settings *declared,
                               uint8_t nodes, bool is_listed, struct err_info *info) {
     const struct metadata_value title = adapter_file_value(file, "system"),
@@ -110,7 +110,7 @@ static bool has_chosen_count(const struct settings *settings) {
            node_names_list_length(settings->programs.names) > 0;
 }
 
-/* Leaves *out as it is if the file has no such line. */
+/* Leaves *out unchanged if the metadata has no such key. */
 static enum err read_number(const struct adapter_file *file, const char *key, int64_t *out,
                             struct err_info *info) {
     const struct metadata_value value = adapter_file_value(file, key);
@@ -138,7 +138,7 @@ enum err cluster_shape_read_listed(const struct adapter_file *file, struct syste
     return err;
 }
 
-/* Parses the next line "# KEY: LETTERS\tTEXT" of the head, and keeps only `nodes` of its own. */
+/* Parses the next metadata line "# KEY: LETTERS\tTEXT", and intersects its nodes with `nodes`. */
 static bool next_node_line(const char **at, const char *key, struct node_set nodes,
                            struct node_line *out) {
     struct text value = text_local(sizeof out->text);
@@ -160,13 +160,12 @@ static struct node_set named_proxies(const struct adapter_file *file) {
     return nodes;
 }
 
-/* Returns the members among the first `count` nodes. */
 static struct node_set members_of(const struct kinds *kinds, uint8_t count) {
     return set_minus(set_all(count), kinds_non_members(kinds));
 }
 
-/* Adds the nodes that the user's haproxy.cfg needs: a member for each of its servers, unless
- * something else has decided their number, and a proxy. */
+/* Adds the nodes that the user's haproxy.cfg needs: a proxy and, unless the count is already fixed,
+ * one member per server. */
 static enum err add_proxy_nodes(const struct adapter_file *file, struct settings *settings,
                                 struct err_info *info) {
     const struct config_assignment *assignment = &system_setup(settings)->assignment;
@@ -192,8 +191,7 @@ static enum err add_proxy_nodes(const struct adapter_file *file, struct settings
     return ERR_NONE;
 }
 
-/* Takes the kinds that a member list implies, for the nodes that run and that the user has not
- * given a kind. */
+/* Applies the kinds from the member list to the nodes for which the user specified no kind. */
 static void add_listed_kinds(const struct kinds *listed, struct settings *settings) {
     struct kinds *kinds = &settings->programs.kinds;
     const struct node_set undeclared = set_minus(set_all(settings->nodes), kinds_declared(kinds));
@@ -202,8 +200,8 @@ static void add_listed_kinds(const struct kinds *listed, struct settings *settin
             set_union(kinds->declared[kind], set_intersect(listed->declared[kind], undeclared));
 }
 
-/* Sets the number of nodes, and checks that it is enough for the file and for the kinds. `declared`
- * has what the file's head says. */
+/* Sets the number of nodes, and checks that it suffices for the adapter and the kinds.  `declared`
+ * holds the adapter's defaults. */
 static enum err count_nodes(const struct adapter_file *file, const struct settings *declared,
                             struct settings *settings, struct err_info *info) {
     const struct kinds *kinds = &settings->programs.kinds;
@@ -294,7 +292,7 @@ static enum err check_scopes(const char *arguments, struct node_set nodes, struc
     return ERR_NONE;
 }
 
-/* Gives each proxy its haproxy.cfg, and checks that the file can reach every member. */
+/* Assigns each proxy its haproxy.cfg, and checks that the file covers every member. */
 static enum err assign_proxy_files(const struct adapter_file *file, struct settings *settings,
                                    struct err_info *info) {
     struct config_assignment *out = &system_setup(settings)->assignment;

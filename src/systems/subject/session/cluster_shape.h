@@ -1,5 +1,5 @@
-/* The shape of a real system's cluster: how many nodes it has, of which kinds, and whether several
- * of them lead.  The settings and the head of the system's file decide it together. */
+/* Determines the shape of a real system's cluster from the settings and the adapter's metadata: the
+ * number of nodes, their kinds, and whether there are multiple leaders. */
 #pragma once
 
 #include "core/base/error.h"
@@ -8,20 +8,20 @@
 #include "systems/subject/session/adapter_file.h"
 #include "systems/subject/trace/setup.h"
 
-/* Sets the numbers in setup->assignment to those that the files of --config describe.  ERR_USAGE.
- */
+/* Sets the counts in setup->assignment from the --config files.  Returns ERR_USAGE for an invalid
+ * number. */
 enum err cluster_shape_read_listed(const struct adapter_file *file, struct system_setup *setup,
                                    struct err_info *info);
 
-/* Fills in `nodes`, `kinds` and `leaders` where *settings does not give them, and checks that the
- * file supports them.  A file without a head supports all.  ERR_USAGE; *blamed is then the setting
- * whose line is at fault, or else left as it is. */
+/* Fills in `nodes`, `kinds` and `leaders` where *settings omits them, and checks that the adapter
+ * supports them.  Without metadata, everything is supported.  On ERR_USAGE, sets *culprit to the
+ * offending setting if it is known. */
 enum err cluster_shape_complete(const struct adapter_file *file, struct settings *settings,
                                 enum setting *culprit, struct err_info *info);
 
-/* Fills in which of the nodes in `header` get each file of --config.  ERR_USAGE: a file is for a
- * node that does not exist, a proxy lacks one, or a member lacks one or is missing from the proxy's
- * although the user has not chosen their number. */
+/* Assigns the --config files to the nodes in `header`.  Returns ERR_USAGE if a file names a
+ * nonexistent node or a proxy has no file.  Unless the user chose the number of nodes, it is also
+ * an error if a member has no file or is missing from the proxy's file. */
 enum err cluster_shape_assign_files(const struct adapter_file *file,
                                     const struct trace_header *header, struct settings *settings,
                                     struct err_info *info);

@@ -1,4 +1,4 @@
-/* Checks and copies the files of --config.  What they say is left to the system's file. */
+/* Validates and copies the --config files.  The adapter interprets their contents. */
 #include "systems/subject/session/config_files.h"
 
 #include <errno.h>
@@ -19,7 +19,8 @@
 
 enum { CONFIG_BYTES_MAX = 1 << 20 };
 
-/* Reads a file into text[0, CONFIG_BYTES_MAX], which is zeroed.  Returns what is wrong, or NULL. */
+/* Reads a file into the zeroed buffer text[0, CONFIG_BYTES_MAX].  Returns an error message, or
+ * NULL. */
 static const char *read_text(const char *path, char *text) {
     struct stat status;
     if (stat(path, &status) != 0)
@@ -44,7 +45,7 @@ static const char *read_text(const char *path, char *text) {
     return strlen(text) < length ? "this is not a text file in UTF-8" : NULL;
 }
 
-/* Sets *out to the text that the file had when it was first asked for. */
+/* Sets *out to the file's contents, cached at the first call. */
 static enum err read_once(const char *path, const char **out, struct err_info *info) {
     struct text key = text_local(2 * PROGRAM_BYTES);
     text_add(&key, "--config ");

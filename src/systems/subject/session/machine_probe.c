@@ -1,5 +1,6 @@
-/* Each probe is a line of shell that runs as the only node of a cluster, and waits for a fault to
- * show.  If there is no sandbox at all, a probe passes: the run itself will say so, with advice. */
+/* Each probe is a shell script that runs as the only node of a cluster and waits for the fault to
+ * take effect.  If no sandbox can be created, the probe passes, because the run itself reports that
+ * with advice. */
 #include "systems/subject/session/machine_probe.h"
 
 #include "core/base/error.h"
@@ -18,14 +19,14 @@
 #include "systems/subject/trace/commands.h"
 
 #define PROBE_NS (60 * NS_PER_S)
-#define PROBE_FAILS 42 /* a status that no mishap of the shell has */
+#define PROBE_FAILS 42 /* distinct from the shell's own error statuses */
 
 #define EXIT_UNSUPPORTED_SCRIPT "exit " STRINGIFY(PROBE_FAILS)
 
 #define REQUIRE_OWN_PROC                                                                           \
     "read -r id rest < /proc/self/stat; [ \"$id\" = $$ ] || " EXIT_UNSUPPORTED_SCRIPT
 
-/* The fault comes a moment after the start, so a command gets many chances to run into it. */
+/* The fault is injected shortly after the start, so the command is retried until it fails. */
 #define UNTIL_IT_FAILS(command)                                                                    \
     "i=0; while " command "; do i=$((i + 1)); [ $i -lt 100 ] || " EXIT_UNSUPPORTED_SCRIPT          \
     "; sleep 0.02; done"
@@ -57,7 +58,7 @@ static const struct {
     },
 };
 
-/* Returns the probe that a command needs, other than that of clocks, or PROBE_COUNT. */
+/* Returns the probe that a command needs, or PROBE_COUNT.  Clocks are probed separately. */
 static enum probe probe_of(const struct command *command) {
     if (command_targets_component(command))
         return PROBE_PROCESSES;

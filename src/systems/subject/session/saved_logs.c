@@ -1,5 +1,4 @@
-/* The folder in which the members of a real system keep their logs.  If a command makes
- * several runs, `run` is the name of this one, and it gets a subfolder; otherwise `run` is NULL. */
+/* Creates the log folder and removes the logs of an earlier run. */
 #include "systems/subject/session/saved_logs.h"
 
 #include <dirent.h>
@@ -22,8 +21,8 @@
 #include "systems/subject/trace/app.h"
 #include "systems/subject/trace/setup.h"
 
-/* Returns the name of the next file in the folder that an earlier run may have left, such as
- * A.log or A.sentinel.log, or NULL.  That run may have had more nodes than this one. */
+/* Returns the name of the next log file from an earlier run, such as A.log or A.sentinel.log, or
+ * NULL.  That run may have had more nodes than this one. */
 static const char *next_log(DIR *folder) {
     _Static_assert(NODES_MAX == 10, "A to J");
     _Static_assert(APP_PROCESSES_MAX == 8, "app-1 to app-8");

@@ -1,10 +1,11 @@
-/* The folder in which the members of a real system keep their logs. */
+/* Prepares the folder in which the members of a real system save their logs. */
 #pragma once
 
 #include "core/base/error.h"
 #include "core/trace/header.h"
 #include "runtime/session/subject_session.h"
 
-/* See log_folder_open(). */
+/* Implements log_folder_open().  If a command performs several runs, `run` names this run's
+ * subfolder; otherwise it is NULL. */
 enum err saved_logs_open(struct log_folder logs, const char *run, struct trace_header *header,
                          struct err_info *info);

@@ -1,4 +1,4 @@
-/* What real systems and services share in a session.  systems.c and stores.c have the rest. */
+/* Session hooks shared by real systems and services.  See also systems.c and stores.c. */
 #include "systems/subject/session/session.h"
 
 #include <stddef.h>
@@ -33,10 +33,10 @@
 #include "systems/subject/report/configuration_report.h"
 #include "systems/subject/trace/writes.h"
 
-/* An error that outlasts the cluster's outage by this much is worth a line of its own. */
+/* An error that outlasts the cluster's outage by this much gets its own progress line. */
 #define APP_BEHIND_US (3 * US_PER_S)
 
-/* ---- which is meant ---- */
+/* ---- subject matching ---- */
 
 static bool has_pattern_of_nodes(const struct settings *settings) {
     const bool has_pattern =
@@ -50,7 +50,7 @@ static bool system_matches(const struct settings *settings) {
     if (has_pattern_of_nodes(settings))
         return true;
 
-    /* A file can only name a program of the gallery. */
+    /* A scenario file can only name an example program. */
     if (!settings_have_command(settings) || settings->line[SETTING_PROGRAM] != 0)
         return false;
 
@@ -64,9 +64,9 @@ static bool service_matches(const struct settings *settings) {
            (has_pattern_of_nodes(settings) && settings_have(settings, SETTING_STORE_NODES));
 }
 
-/* ---- setting up ---- */
+/* ---- setup ---- */
 
-/* Does a line of the scenario, which may be NULL, make a clock jump? */
+/* Returns true if the scenario has a `clock` command.  `scenario` may be NULL. */
 static bool steps_clock(const struct scenario *scenario) {
     for (int i = 0; scenario != NULL && i < scenario->count; i++) {
         if (scenario->line[i].statement.command.kind == COMMAND_CLOCK)
@@ -76,7 +76,7 @@ static bool steps_clock(const struct scenario *scenario) {
     return false;
 }
 
-/* Returns the options for the row of a survey that is most like the scenario's first fault. */
+/* Returns the `survey` options for the row most similar to the scenario's first fault. */
 static const char *similar_survey(const struct run_draft *draft) {
     const bool is_service = programs_are_service(&draft->settings.programs);
     const bool can_resign = action_is_listed(system_setup(&draft->settings)->actions, VERB_RESIGN);
@@ -100,7 +100,7 @@ static const char *similar_survey(const struct run_draft *draft) {
     return "";
 }
 
-/* Says what to run instead, if the scenario that has been rejected is one of ours. */
+/* Suggests an equivalent survey if the rejected scenario is a built-in one. */
 static void suggest_survey(const struct run_draft *draft) {
     const struct scenario *scenario = draft->scenario;
     if (scenario == NULL ||
@@ -114,14 +114,15 @@ static void suggest_survey(const struct run_draft *draft) {
                               similar_survey(draft)));
 }
 
-/* Adds an error if this machine cannot do to a real system what the scenario or a setting asks. */
+/* Adds an error if this machine does not support a fault that the scenario or a setting
+ * requires. */
 static void check_machine(const struct run_draft *draft) {
     const struct settings *settings = &draft->settings;
     const struct scenario *scenario = draft->scenario;
     struct diagnostics *diagnostics = draft->diagnostics;
     if (diagnostics->exit != EXIT_PASS) {
         suggest_survey(draft);
-        return; /* the probes take time */
+        return; /* skip the slow probes */
     }
 
     const struct scenario_line *line = NULL;
@@ -138,7 +139,7 @@ static void check_machine(const struct run_draft *draft) {
                         info.text);
 }
 
-/* Fills in what follows from the scenario and from the defaults of a system or a store. */
+/* Fills in the settings derived from the scenario and from the defaults of the system or store. */
 static void complete_shared(struct run_draft *draft) {
     struct system_setup *setup = system_setup(&draft->settings);
     setup->counts_impacts = true;
@@ -157,7 +158,7 @@ static void complete_system(struct run_draft *draft) {
     enum setting culprit = SETTING_PROGRAM;
     struct err_info info;
 
-    /* A lease in a built-in scenario is meant for the built-in election. */
+    /* A lease in a built-in scenario applies only to the built-in election. */
     struct system_setup *setup = system_setup(&draft->settings);
     const bool is_built_in = draft->scenario != NULL && draft->scenario->is_built_in;
     setup->lease_us = (is_built_in ? draft->options : &draft->settings)->timers.lease_us;
@@ -176,7 +177,7 @@ static void complete_system(struct run_draft *draft) {
         diagnostics_add(draft->diagnostics, err_exit_code(err), draft->settings.line[culprit], 1,
                         info.text);
 
-    /* The scenario itself has asked for the simulator. */
+    /* The scenario itself requested the simulator. */
     if (draft->settings.engine == ENGINE_SIM && draft->settings.line[SETTING_ENGINE] > 0)
         suggest_survey(draft);
 }
@@ -192,7 +193,7 @@ static enum err dry_run(const struct trace_header *header, struct text *note,
     return err;
 }
 
-/* ---- the end ---- */
+/* ---- end of the run ---- */
 
 static void describe_app_problem(const struct app *app, int64_t now_us, struct pending_work *out) {
     const struct app_evidence *seen = &app->evidence;
@@ -233,7 +234,8 @@ static void find_unfinished(const struct state *state, struct pending_work *out)
     if (!system_state(state)->has_clients)
         return;
 
-    /* Clients write all the time.  Reading back shows whether an acknowledged write is lost. */
+    /* Clients write continuously.  The final read-back shows whether an acknowledged write was
+     * lost. */
     out->last_command = &system_commands[SYSTEM_COMMAND_READ];
     out->submitted_us = writes->read_requested_us;
     out->needs_leader = !system_state(state)->has_store;
@@ -241,7 +243,7 @@ static void find_unfinished(const struct state *state, struct pending_work *out)
         out->result = "the clients to read their writes back";
 }
 
-/* ---- the built-in systems ---- */
+/* ---- built-in systems ---- */
 
 static const struct catalog_alias aliases[] = {
     { "postgres", "patroni", .is_server = true },
@@ -276,20 +278,20 @@ static const struct catalog catalog = {
     .entries = systems,
     .scenarios = system_scenarios,
     .aliases = aliases,
-    /* Each has its own commands and time limits, in its file. */
+    /* Each system's adapter has its own commands and time limits. */
     .not_inherited = SETTINGS_OF_SERVICES | SETTINGS_OF_APPS | SETTINGS_OF_APP_JOBS |
                      SETTINGS_OF_WORK | SETTINGS_OF_SHAPE | SETTING_BIT(STATE) |
                      SETTING_BIT(CLIENT) | SETTING_BIT(FAILOVER) | SETTING_BIT(OVERLAP) |
                      SETTING_BIT(VOTERS) | SETTING_BIT(CONFIG),
-    /* Not all of ours, since systems have some of those names, too: Redis --quorum, NATS --trace.
-     */
+    /* Only some of our options are reserved, because systems use the same names: Redis --quorum,
+     * NATS --trace. */
     .reserved_options =
         " --max-downtime --max-lost --set --report --format --timeouts --only --keep "
         "--config --engine --seed --time --app --works --request ",
     .help = help,
 };
 
-/* ---- the two subjects ---- */
+/* ---- subject tables ---- */
 
 const struct subject_session system_session = {
     .matches = system_matches,

@@ -1,4 +1,4 @@
-/* How runs of a real system and of a service are set up, started and ended. */
+/* Setup, startup and completion of runs of real systems and services. */
 #pragma once
 
 #include "runtime/session/subject_session.h"

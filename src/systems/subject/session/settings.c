@@ -1,4 +1,4 @@
-/* The rows of the settings of real systems and services, and the words for their defaults. */
+/* The settings table of real systems and services, and the help text for their defaults. */
 #include "systems/subject/session/settings.h"
 
 #include <stdint.h>
@@ -20,7 +20,7 @@
 
 /* ---- values ---- */
 
-/* Reads the rest of the line as `D=witness E=proxy`. */
+/* Parses the rest of the line, such as `D=witness E=proxy`. */
 static bool read_kinds(struct reader *in, struct settings *settings) {
     struct kinds *out = &settings->programs.kinds;
     *out = (struct kinds){ { SET_EMPTY } };
@@ -227,7 +227,7 @@ static void add_wait_timeout_default(struct text *out) {
               short_duration(SYSTEM_FAILOVER_US).data);
 }
 
-/* It speaks for services, too. */
+/* Also covers the defaults of services. */
 static void add_default(enum setting setting, bool is_replaced, struct text *out) {
     switch ((int)setting) {
     case SETTING_NODES:
@@ -279,15 +279,17 @@ static void add_default(enum setting setting, bool is_replaced, struct text *out
     }
 }
 
-/* ---- the two subjects ---- */
+/* ---- subject tables ---- */
 
-/* `nodes` counts only the copies of a service, and the timers of a header are only units. */
+/* Recovers the user's settings from a header: `nodes` counts only the instances, and the header's
+ * timers are only scenario units. */
 static void restore_service_settings(struct settings *settings) {
     settings->nodes -= system_setup(settings)->store_nodes;
     settings->timers.lease_us = system_setup(settings)->lease_us;
 }
 
-/* A trace lacks the application's command, without which its pattern would be the nodes'. */
+/* A trace omits the application's command.  Without the command, the patterns would apply to the
+ * nodes, so clear them. */
 static void leave_out_unknown_app(struct settings *settings) {
     struct system_setup *setup = system_setup(settings);
     if (setup->has_app && setup_count_app_commands(setup) == 0) {

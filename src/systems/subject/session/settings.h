@@ -4,7 +4,7 @@
 #include "core/scenario/setting.h"
 #include "core/scenario/subject_settings.h"
 
-/* These numbers require that no subject with rows of its own comes earlier in main()'s list. */
+/* These numbers are valid only if no earlier subject in main()'s list adds settings. */
 #define SETTING_STATE (SETTING_CUSTOM + 0)
 #define SETTING_CLIENT (SETTING_CUSTOM + 1)
 #define SETTING_EXTERNAL_CLIENT (SETTING_CUSTOM + 2)

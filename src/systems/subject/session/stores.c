@@ -1,5 +1,5 @@
-/* What only a service needs to be set up: its options, and which store it has on how many nodes.
- * In all else that store is a real system; see systems.c. */
+/* Service-specific setup: the options, the choice of store and its node count.  Otherwise the store
+ * is treated as a real system; see systems.c. */
 #include "systems/subject/session/stores.h"
 
 #include <stdlib.h>
@@ -26,7 +26,7 @@ const char *const stores_common[] = { "redis",   "etcd",      "zookeeper",  "pos
                                       "mariadb", "memcached", "kubernetes", NULL };
 enum { COMMON_STORES = COUNT_OF(stores_common) - 1 };
 
-/* ---- which store ---- */
+/* ---- store lookup ---- */
 
 static void add_common_stores(struct text *out) {
     for (size_t i = 0; i < COMMON_STORES; i++)
@@ -35,7 +35,7 @@ static void add_common_stores(struct text *out) {
                   "over its own sockets, leave --store out");
 }
 
-/* Returns the built-in file for which a word stands, or NULL. */
+/* Returns the built-in adapter with this name or alias, or NULL. */
 static const struct builtin *find_builtin(const char *word) {
     static const char *const aliases[][2] = {
         { "postgresql", "postgres" }, { "pg", "postgres" },        { "mysql", "mariadb" },
@@ -75,9 +75,9 @@ enum err stores_find(const char *command, struct adapter_file *out, struct err_i
     return ERR_USAGE;
 }
 
-/* ---- how many nodes ---- */
+/* ---- node count ---- */
 
-/* Does a list such as "1 3 5" or "1+" have this number? */
+/* Returns true if a list such as "1 3 5" or "1+" includes `count`. */
 static bool allows(const char *list, long count) {
     for (char *end = NULL; *list != '\0'; list = end + strspn(end, "+ ")) {
         const long allowed = strtol(list, &end, 10);
@@ -90,7 +90,6 @@ static bool allows(const char *list, long count) {
     return false;
 }
 
-/* Sets the number of the store's nodes, or checks the one that was given. */
 static enum err count_store_nodes(const struct adapter_file *file, struct programs *programs,
                                   struct err_info *info) {
     struct system_setup *setup = programs_setup(programs);
@@ -166,7 +165,7 @@ enum err stores_check_options(struct settings *settings, struct err_info *info) 
     return stores_check_patterns(system_setup(settings), info);
 }
 
-/* Turns --names into a list, so that the nodes of the store keep their letters. */
+/* Expands --names into a list for the instances, so that the store nodes keep their letters. */
 static void name_only_instances(struct settings *settings) {
     struct text list = text_local(NODE_NAMES_BYTES);
     node_names_add(settings->programs.names, set_all(settings->nodes), ",", &list);

@@ -1,5 +1,5 @@
-/* A list of variables has a blank after each "NAME=VALUE".  A backslash quotes the next character.
- */
+/* Builds lists of environment variables.  Each "NAME=VALUE" is followed by a space, and a backslash
+ * escapes the next character. */
 #include "systems/subject/session/system_access.h"
 
 #include <string.h>
@@ -8,7 +8,7 @@
 #include "core/trace/kinds.h"
 #include "systems/subject/trace/setup.h"
 
-/* Returns the length of the "NAME=VALUE" at this place, without a backslash that quotes nothing. */
+/* Returns the length of the "NAME=VALUE" at `at`, excluding a trailing backslash. */
 static size_t variable_length(const char *at) {
     size_t length = strcspn(at, "\\ ");
     while (at[length] == '\\' && at[length + 1] != '\0')
@@ -25,7 +25,7 @@ static bool has_name_of(const char *list, const char *variable) {
     return false;
 }
 
-/* Adds those variables of all lines "# KEY: ..." whose names the list does not have yet. */
+/* Appends the variables of all "# KEY: ..." lines, skipping names already in the list. */
 static void add_variables(const struct adapter_file *file, const char *key, struct text *list) {
     const char *metadata = file->metadata;
     while (!list->truncated) {
@@ -53,7 +53,7 @@ enum err system_access_configure(const struct adapter_file *file, const struct t
     text_copy(out->store_name, sizeof out->store_name,
               file->builtin != NULL ? file->builtin->name : "");
 
-    /* The first of a name wins.  Behind a proxy, that is the one for a single host. */
+    /* The first definition of a name wins.  Behind a proxy, prefer the single-host definition. */
     if (!set_is_empty(header->programs.kinds.declared[KIND_PROXY]))
         add_variables(file, "variables", &list);
     if (system_setup(header)->store_nodes != 1)

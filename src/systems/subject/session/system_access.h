@@ -1,5 +1,5 @@
-/* How a service or an application finds a system: the lines "# variables:" and
- * "# cluster-variables:" of the system's file, and its host name. */
+/* Configures how a service or application reaches a system: the host name, and the environment
+ * variables from the adapter's "# variables:" and "# cluster-variables:" lines. */
 #pragma once
 
 #include "core/base/error.h"
@@ -8,8 +8,9 @@
 #include "systems/node/config.h"
 #include "systems/subject/session/adapter_file.h"
 
-/* Fills in `store_name` and `variables` of *out.  ERR_USAGE: the variables are too long. */
+/* Fills in `store_name` and `variables` of *out.  Returns ERR_USAGE if the variables are too
+ * long. */
 enum err system_access_configure(const struct adapter_file *file, const struct trace_header *header,
                                  struct system_config *out, struct err_info *info);
-/* Adds the names in "# variables:", with blanks between them. */
+/* Appends the names in "# variables:", separated by spaces. */
 void system_access_add_names(const struct adapter_file *file, struct text *out);

@@ -1,8 +1,5 @@
-/* Real systems such as etcd: their file, their settings, and their start.
- *
- * A system's file is a script, built in or the user's, that is called with a verb: `version`,
- * `start`, `state`, `write` or `read`.  Its head has lines such as "# system: etcd" and "# install:
- * ...".  Without such a file, the options --state and --client give the commands. */
+/* Completes the settings of a real system, such as etcd, from its adapter, and starts the cluster.
+ * Without an adapter, the options --state and --client supply the commands. */
 #include "systems/subject/session/systems.h"
 
 #include <stdio.h>
@@ -66,7 +63,7 @@ enum err systems_subclass(const struct builtin *system, const char **out, struct
     return adapter_file_verb_output(system, "new", out, info);
 }
 
-/* Returns as much of the run's header as the settings have while they are being completed. */
+/* Returns a partial header for settings that are still being completed. */
 static struct trace_header header_of(const struct settings *settings) {
     const bool is_service = programs_are_service(&settings->programs);
     return (struct trace_header){ .subject = is_service ? &subject_service : &subject_system,
@@ -74,8 +71,7 @@ static struct trace_header header_of(const struct settings *settings) {
                                   .programs = settings->programs };
 }
 
-/* Finds and loads the file of the system, or of a service's store.  If there is none, its head is
- * empty. */
+/* Finds and loads the adapter of the system or store.  If there is none, the metadata is empty. */
 static enum err load_adapter(const struct programs *programs, uint8_t first_node,
                              struct adapter_file *out, struct err_info *info) {
     const bool is_service = programs_are_service(programs);
@@ -89,10 +85,10 @@ static enum err load_adapter(const struct programs *programs, uint8_t first_node
     return err == ERR_NONE ? adapter_file_load(out, programs, first_node, info) : err;
 }
 
-/* ---- has it a client? ------------------------------------------------------------------- */
+/* ---- clients ---- */
 
-/* Does the text of the user's file show that it handles `write` or `read`?  This only saves asking
- * it.  It looks for the usual ways in which a script names a verb. */
+/* Returns true if the source of the user's adapter appears to handle `write` or `read`.  This
+ * heuristic only avoids running it. */
 static bool names_client_verbs(const struct adapter_file *file) {
     static const char *const markers[] = { "\"write\"", "'write'", " write)", "def write(",
                                            "\"read\"",  "'read'",  " read)",  "def read(" };
@@ -112,9 +108,9 @@ static bool names_client_verbs(const struct adapter_file *file) {
     return found;
 }
 
-/* Does the file answer `write` and `read` exactly as it answers a verb that does not exist?  A
- * client that merely fails, as it must without a cluster, answers differently.  The calls run in a
- * sandbox, since a client must not reach a service of the machine.  In doubt the answer is no. */
+/* Returns true if the adapter treats `write` and `read` exactly like an unknown verb.  A real
+ * client fails differently without a cluster.  The calls run in a sandbox, so that a client cannot
+ * reach a service on the host.  Returns false if unsure. */
 static bool ignores_client_verbs(const struct adapter_file *file, const struct settings *settings) {
     struct system_config config = { .needs_root = adapter_verbs_need_root(file),
                                     .is_user_adapter = true };
@@ -123,7 +119,7 @@ static bool ignores_client_verbs(const struct adapter_file *file, const struct s
     if (adapter_file_format_command(file, "\"$1\"", call, &info) != ERR_NONE)
         return false;
 
-    /* An error message may repeat the verb, so the three are removed from what is compared. */
+    /* An error message may include the verb, so strip the verbs before comparing. */
     struct text script = text_init(config.command[JOB_START], sizeof config.command[JOB_START]);
     text_add(&script, "answer() { { (");
     text_add(&script, call);
@@ -146,8 +142,8 @@ static bool ignores_client_verbs(const struct adapter_file *file, const struct s
     return ignores;
 }
 
-/* Will something write to the system?  --client decides, then the line "# client:" of its file, and
- * then whether that file knows the verbs of a client. */
+/* Returns true if a client will write to the system.  In order of precedence: --client, the "#
+ * client:" line, and whether the adapter implements the client verbs. */
 static bool has_client(const struct adapter_file *file, const struct settings *settings) {
     const char *user_command = system_setup(settings)->client;
     const struct metadata_value declared_client = adapter_file_value(file, "client");
@@ -159,9 +155,9 @@ static bool has_client(const struct adapter_file *file, const struct settings *s
     return file->is_class || names_client_verbs(file) || !ignores_client_verbs(file, settings);
 }
 
-/* Sets *out to whether the clients do what this setting, whose value is yes or no, is about.  The
- * user decides, or else the line of that name in the file.  But the file cannot know whether the
- * command of --client has the verb `lookup`. */
+/* Sets *out to the value of a yes/no client setting: the user's choice, or else the metadata line
+ * of the same name.  The metadata does not apply to `lookup` with --client, whose command may not
+ * have that verb. */
 static enum err choose_client_option(const struct adapter_file *file,
                                      const struct settings *settings, enum setting setting,
                                      bool *out, struct err_info *info) {
@@ -186,7 +182,7 @@ static enum err choose_client_option(const struct adapter_file *file,
     return ERR_NONE;
 }
 
-/* Leaves *out_us as it is if the file has no such line. */
+/* Leaves *out_us unchanged if the metadata has no such key. */
 static enum err read_duration(const struct adapter_file *file, const char *key, int64_t *out_us,
                               struct err_info *info) {
     const struct metadata_value value = adapter_file_value(file, key);
@@ -197,7 +193,6 @@ static enum err read_duration(const struct adapter_file *file, const char *key, 
                         adapter_file_value(file, "system").data, key, value.data);
 }
 
-/* Notes whose client writes, and what the file says of its own. */
 static enum err identify_client(const struct adapter_file *file, struct system_setup *setup,
                                 struct err_info *info) {
     setup->has_custom_client = setup->has_clients && setup->client[0] != '\0';
@@ -210,7 +205,7 @@ static enum err identify_client(const struct adapter_file *file, struct system_s
     return read_duration(file, "client-timeout", &setup->driver_timeout_us, info);
 }
 
-/* Fills in which clients the run has, and checks that they can do what the settings ask for. */
+/* Determines the run's clients, and checks that they support the settings. */
 static enum err choose_clients(const struct adapter_file *file, struct settings *settings,
                                struct err_info *info) {
     struct system_setup *setup = system_setup(settings);
@@ -246,9 +241,9 @@ static enum err choose_clients(const struct adapter_file *file, struct settings 
     return ERR_NONE;
 }
 
-/* ---- settings --------------------------------------------------------------------------- */
+/* ---- settings ---- */
 
-/* Checks the options for an application, and notes whether there is one. */
+/* Validates the application options, and sets has_app. */
 static enum err choose_app(struct settings *settings, struct err_info *info) {
     struct system_setup *setup = system_setup(settings);
     const bool has_request = setup->request[0] != '\0';
@@ -290,7 +285,7 @@ static enum err check_job_limits(const struct system_setup *setup, struct err_in
     return ERR_NONE;
 }
 
-/* Checks the options for one's own system whose nodes print their work. */
+/* Validates the options of a custom system whose nodes print their work. */
 static enum err choose_work(struct settings *settings, struct err_info *info) {
     struct system_setup *setup = system_setup(settings);
     struct adapter_file file;
@@ -353,7 +348,7 @@ static void read_detector(const struct adapter_file *file, struct failure_detect
     text_copy(out->setting, sizeof out->setting, adapter_file_value(file, "detector-timeout").data);
 }
 
-/* Reads how the system elects, which decides the scenarios that fit it. */
+/* Reads the election traits, which determine the applicable scenarios. */
 static enum err read_election(const struct adapter_file *file, struct system_setup *setup,
                               struct err_info *info) {
     const struct metadata_value quorum = adapter_file_value(file, "quorum");
@@ -395,13 +390,13 @@ static enum err read_cost(const struct adapter_file *file, struct resources *out
                         adapter_file_value(file, "system").data, value.data, COST_MAX);
 }
 
-/* Decides on the timeouts, and reads what the file says for them into *own. */
+/* Chooses short or default timeouts, and reads the matching adapter defaults into *declared. */
 static enum err read_defaults(const struct adapter_file *file, struct system_setup *setup,
                               struct settings *declared, struct err_info *info) {
     static const enum setting defaults[] = { SETTING_FAILOVER, SETTING_OVERLAP, SETTING_VOTERS,
                                              SETTING_LEADERS };
 
-    /* With the line "# timeouts: default", a file says that it shortens nothing. */
+    /* "# timeouts: default" means that the adapter has no short timeouts. */
     const bool can_shorten = !text_equal(adapter_file_value(file, "timeouts").data, "default");
     const bool has_default_timeouts = !can_shorten || !text_equal(setup->timeouts, "short");
     text_copy(setup->timeouts, sizeof setup->timeouts, has_default_timeouts ? "default" : "short");
@@ -420,7 +415,7 @@ static enum err read_defaults(const struct adapter_file *file, struct system_set
     return err;
 }
 
-/* Fills in what the user has not given.  `declared` is what the file says. */
+/* Fills in the settings that the user omitted from the adapter's defaults in `declared`. */
 static void apply_defaults(struct programs *programs, struct programs declared) {
     struct system_setup *setup = programs_setup(programs);
     int64_t failover_us = programs_setup(&declared)->failover_us;
@@ -445,18 +440,18 @@ static void apply_defaults(struct programs *programs, struct programs declared) 
         programs->overlap_us =
             programs_print_work(programs) ? WORK_OVERLAP_US : declared.overlap_us;
 
-    /* With clients there is no default overlap, and 0 tells the monitor not to limit it. */
+    /* With clients there is no default overlap; 0 means unlimited. */
     if (programs->overlap_us == 0 && !setup->has_clients)
         programs->overlap_us = SYSTEM_OVERLAP_US;
 }
 
-/* Checks the options that follow the file's name, and asks it for its version. */
+/* Validates the adapter's options, and queries its version. */
 static enum err check_adapter(const struct adapter_file *file, struct settings *settings,
                               struct err_info *info) {
     const struct trace_header header = header_of(settings);
     const struct node_set nodes = header_system_nodes(&header);
     enum err err = scoped_options_check(file->options, nodes, info);
-    /* A class keeps one value for each name.  What a script does with its words is not known. */
+    /* A class keeps one value per option.  How a script treats repeated options is unknown. */
     if (err == ERR_NONE && file->is_class)
         err = scoped_options_check_duplicates(file->options, info);
     if (err == ERR_NONE)
@@ -509,10 +504,10 @@ enum err systems_complete(struct settings *settings, enum setting *culprit, stru
     return ERR_NONE;
 }
 
-/* ---- its options ------------------------------------------------------------------------ */
+/* ---- option validation ---- */
 
-/* Asks the file whether this node can have its options.  ERR_USAGE:
- * it cannot.  ERR_UNSUPPORTED: there is no answer. */
+/* Has the adapter validate one node's options.  Returns ERR_USAGE if they are invalid, or
+ * ERR_UNSUPPORTED if the check cannot run. */
 static enum err check_on_node(const struct trace_header *header, const struct system_config *config,
                               uint8_t node, struct err_info *info) {
     struct text reason = text_local(sizeof info->text);
@@ -552,12 +547,13 @@ enum err systems_check_options(const struct trace_header *header, bool *are_chec
             err = check_on_node(header, &config, node, info);
     }
 
-    /* Without namespaces the scenario has still been checked, and a real run says what lacks. */
+    /* Missing namespaces are no error here: the scenario was still checked, and a real run reports
+     * them. */
     *are_checked = err != ERR_UNSUPPORTED;
     return *are_checked ? err : ERR_NONE;
 }
 
-/* ---- running it ------------------------------------------------------------------------- */
+/* ---- startup ---- */
 
 enum err systems_open(const struct trace_header *header, struct cluster **out,
                       struct err_info *info) {
@@ -575,8 +571,8 @@ enum err systems_open(const struct trace_header *header, struct cluster **out,
     if (err != ERR_NONE)
         return err;
 
-    /* The user's command for each job; "" leaves the job to the file.  Without a file, the nodes'
-     * command itself starts a member. */
+    /* The user's command for each job; "" leaves the job to the adapter.  Without an adapter, the
+     * node command itself starts a member. */
     const char *user_command[JOB_COUNT] = { file.metadata[0] != '\0' ? "" : programs->command,
                                             setup->state,
                                             setup->client,
@@ -591,8 +587,8 @@ enum err systems_open(const struct trace_header *header, struct cluster **out,
     /* The line "# ports: 6379=redis 7000=gossip" gives each port a label for its packets. */
     text_copy(config.ports, sizeof config.ports, adapter_file_value(&file, "ports").data);
 
-    /* The jobs are in the order of `verbs`, so those before JOB_WRITE need no client.  The
-     * user's client does several jobs, and is told which. */
+    /* The jobs are in the order of `verbs`, so those before JOB_WRITE need no client.  The user's
+     * client handles several jobs, and gets the verb as an argument. */
     for (int i = 0; err == ERR_NONE && i < (setup->has_clients ? JOB_COUNT : JOB_WRITE); i++) {
         if ((i == JOB_STATE && setup->has_roles_by_work) ||
             (i == JOB_LOOKUP && !setup->has_lookups) ||

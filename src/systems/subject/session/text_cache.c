@@ -1,4 +1,4 @@
-/* A list that only grows, so that its texts can be borrowed for ever. */
+/* The cache is an append-only list, so returned pointers stay valid. */
 #include "systems/subject/session/text_cache.h"
 
 #include <pthread.h>
@@ -10,7 +10,7 @@
 
 struct cached_text {
     struct cached_text *next;
-    const char *text; /* lies behind the key */
+    const char *text; /* stored after the key */
     char key[];
 };
 

@@ -1,7 +1,8 @@
-/* Texts that are kept under a key until the process ends.  Any thread may call these. */
+/* A thread-safe string cache whose entries live until the process exits. */
 #pragma once
 
-/* Returns the text of this key, or NULL. */
+/* Returns the text cached under `key`, or NULL. */
 const char *text_cache_find(const char *key);
-/* Keeps a copy of `text` unless the key has one, and returns what is kept.  NULL: no memory. */
+/* Stores a copy of `text` unless `key` already exists, and returns the cached text.  Returns NULL
+ * if out of memory. */
 const char *text_cache_add(const char *key, const char *text);

@@ -1,4 +1,4 @@
-/* Lists of actions, and the events of actions and components in words. */
+/* Parses action lists, and describes action and component events. */
 #include "systems/subject/trace/action.h"
 
 #include <string.h>
@@ -60,7 +60,8 @@ bool action_has_failed(const struct event *event) {
     if (system_event_kind(event) != SYSTEM_EVENT_ACTION)
         return false;
 
-    /* An action is interrupted by a fault, which may be just what is being tested. */
+    /* An interrupted action is no failure: the fault that interrupted it may be the point of the
+     * test. */
     return payload->action_stage == ACTION_FAILED || payload->action_stage == ACTION_TIMED_OUT ||
            payload->action_stage == ACTION_NOT_RUN;
 }

@@ -1,5 +1,5 @@
-/* All follows from events, and nothing from the passing of time: a status event comes twice a
- * second, whatever the application does. */
+/* Updates the application's state.  No timer is needed, because a status event arrives twice a
+ * second. */
 #include "systems/subject/trace/app.h"
 
 #include "core/base/node.h"
@@ -16,13 +16,14 @@
 #include "systems/subject/trace/state.h"
 #include "systems/subject/trace/writes.h"
 
-#define IN_FLIGHT_US (300 * US_PER_MS) /* from the cluster's answer to the application's line */
+/* Delay from the cluster's reply to the application's line. */
+#define IN_FLIGHT_US (300 * US_PER_MS)
 
-/* A cluster that serves shows that at least so often. */
+/* The longest gap between reported writes of a cluster that is serving. */
 #define CLUSTER_GAP_US (2 * WRITES_LAG_US)
 
-/* A backlog is worked off quickly even by an application that stalls again afterwards, so a window
- * in which it catches up is worth less. */
+/* Even an application that stops again afterwards can drain a backlog quickly, so a catch-up window
+ * scores less. */
 enum { NEAR_POINTS = 4, CATCHING_UP_POINTS = 1, RECOVERED_POINTS = APP_WINDOWS * NEAR_POINTS };
 
 static int64_t limit_us(const struct trace_header *header) {
@@ -47,7 +48,7 @@ void app_begin(struct state *state, const struct trace_header *header) {
         .baseline.idle_us = setup->idle_us,
         .jobs.timeout_us = setup->job_timeout_us > 0 ? setup->job_timeout_us : JOB_TIMEOUT_US,
     };
-    /* Otherwise `wait app settled` would end before the application's time is up. */
+    /* Otherwise `wait app settled` would time out before the application's deadline. */
     state->wait_timeout_us = time_max(state->wait_timeout_us, limit_us(header));
 }
 
@@ -63,8 +64,8 @@ static int64_t cluster_served_us(const struct state *state, int64_t now_us) {
     return set_is_empty(state->availability.serving) ? system->app.cluster_served_us : now_us;
 }
 
-/* Returns the longest outage of our clients since from_us, with any part that lies before.  It can
- * have begun much sooner than the application's, since writes that are lost do not count. */
+/* Returns the clients' longest outage since from_us, including any part before from_us.  It can
+ * start much earlier than the application's outage, because lost writes count as failed. */
 static struct outage full_write_outage(const struct state *state, int64_t from_us, int64_t now_us) {
     struct outage outage = state_write_outage(state, from_us, now_us);
     while (from_us > 0 && outage.length_us > 0 && outage.from_us == from_us) {
@@ -89,7 +90,8 @@ static bool has_fault(const struct state *state) {
     return !set_is_empty(impaired) || state_needs_heal(state) || state->link_faults != 0;
 }
 
-/* During a fault that needs no failover, or that slows a link, it is enough to be served at all. */
+/* During a fault that needs no failover or that slows a link, any level of service is
+ * acceptable. */
 static bool may_be_degraded(const struct app *self, const struct state *state) {
     return state->link_faults != 0 ||
            (has_fault(state) && set_equal(self->leaders, self->leaders_before_fault));
@@ -103,7 +105,7 @@ static void restart_observation(struct app *self, int64_t from_us) {
         self->condition = APP_RECOVERING;
 }
 
-/* The state lacks the event as yet. */
+/* `state` does not include the event yet. */
 static void track_cluster(struct app *self, const struct state *state, const struct event *event) {
     const int64_t step_us =
         time_max(cluster_served_us(state, event->t_us) - self->cluster_served_us, 0);
@@ -120,7 +122,8 @@ static void track_cluster(struct app *self, const struct state *state, const str
     if (is_command)
         self->faulted_us = event->t_us;
 
-    /* A node that rejoins can do harm, too.  One that is cut off may change its role for ever. */
+    /* A rejoining node can also disrupt service.  Role changes during a fault are ignored, because
+     * a partitioned node may change roles forever. */
     if (!is_command && !has_moved && (event->kind != EVENT_ROLE || has_fault(state)))
         return;
 
@@ -156,7 +159,7 @@ static void add_downtime(struct app *self, int64_t from_us, int64_t until_us) {
         self->jobs.stage = APP_JOBS_DUE;
 }
 
-/* Brings the rest of the outage up to date with its downtime. */
+/* Updates the other members of the outage after its downtime has grown. */
 static void update_outage(struct app *self, const struct state *state, enum app_symptom symptom) {
     struct app_outage *last = &self->last;
     last->symptom = symptom;
@@ -166,7 +169,7 @@ static void update_outage(struct app *self, const struct state *state, enum app_
     last->is_overdue |= last->lag_us >= self->limit_us && app_cluster_serves(self, state->now_us);
     last->cluster_down_us = cluster_down_us(state, last->from_us, state->now_us);
 
-    /* Just before an outage ends, its cause is gone already. */
+    /* Keep the last error seen, because it disappears just before the outage ends. */
     if (self->evidence.error[0] != '\0')
         last->evidence = self->evidence;
     last->evidence.connections = self->evidence.connections;
@@ -176,7 +179,7 @@ static void update_outage(struct app *self, const struct state *state, enum app_
         self->worst = *last;
 }
 
-/* Returns a source that worked in the baseline and has not since its time, or APP_SOURCES. */
+/* Returns a source that was active in the baseline but has gone silent, or APP_SOURCES. */
 static uint8_t find_silent_source(const struct app *self, bool is_overdue) {
     for (uint8_t source = 0; source < APP_SOURCES; source++) {
         const int64_t since_us =
@@ -189,7 +192,7 @@ static uint8_t find_silent_source(const struct app *self, bool is_overdue) {
     return APP_SOURCES;
 }
 
-/* Notes that it was not served until then.  A gap counts from when the next success was due. */
+/* Records a gap up to until_us.  Downtime counts from when the next success was due. */
 static void extend_gap(struct app *self, const struct state *state, int64_t until_us) {
     const int64_t due_us = self->served_us + app_baseline_mean_gap_us(&self->baseline);
     const int64_t gap_us = until_us - self->served_us;
@@ -202,7 +205,7 @@ static void extend_gap(struct app *self, const struct state *state, int64_t unti
     if (last->gaps > 1 || last->symptom != APP_SYMPTOM_STOPPED)
         last->gap_us = time_max(last->gap_us, gap_us);
 
-    /* A silent process, or failed requests, say more than a gap that is a part of the outage. */
+    /* Prefer a silent process or failed requests over a gap that covers only part of the outage. */
     enum app_symptom symptom = APP_SYMPTOM_GAPS;
     if (gap_us > last->length_us * 3 / 4)
         symptom = APP_SYMPTOM_STOPPED;
@@ -315,7 +318,7 @@ static void on_status(struct app *self, const struct state *state, const struct 
     const struct app_cluster_view cluster = { set_minus(self->past_leaders, leaders),
                                               app_cluster_serves(self, event->t_us) };
 
-    /* Bad windows become an outage only once there are several. */
+    /* Keep the history during bad windows, which become an outage only once there are several. */
     if (!self->has_outage && self->bad_count == 0)
         *history = (struct app_connection_history){ 0 };
     app_connections_add(history, snapshot, cluster, event->t_us);
@@ -344,7 +347,7 @@ void app_fold(struct state *state, const struct event *event) {
     if (self->condition == APP_STARTING)
         app_baseline_event(&self->baseline, event);
 
-    /* That is never before what is counted already. */
+    /* Never go back before time that is already counted. */
     const int64_t t_us = time_max(time_min(payload->printed_us, event->t_us),
                                   time_max(self->served_us, self->last.until_us));
     if (kind == SYSTEM_EVENT_APP_SERVED || kind == SYSTEM_EVENT_APP_JOB)
@@ -370,7 +373,7 @@ void app_fold(struct state *state, const struct event *event) {
     app_jobs_event(&self->jobs, event, self->condition == APP_RECOVERED);
 }
 
-/* ---- questions ---- */
+/* ---- queries ---- */
 
 struct app_summary app_measure(const struct state *state) {
     const struct system_state *system = system_state(state);
@@ -423,7 +426,7 @@ int64_t app_deadline_us(const struct app *self, int64_t from_us) {
     if (!app_is_checked(self) || self->condition == APP_RECOVERED || app_has_failed(self))
         return TIME_PAST;
 
-    /* Only windows that are now above and now below the tolerance get this far. */
+    /* This deadline is reached only if the windows keep alternating around the tolerance. */
     const int64_t evidence_us = RECOVERED_POINTS * app_baseline_window_us(&self->baseline);
     return time_plus(time_plus(from_us, self->limit_us), time_max(evidence_us, APP_LIMIT_US));
 }
@@ -433,7 +436,8 @@ bool app_cluster_serves(const struct app *self, int64_t now_us) {
 }
 
 bool app_has_settled(const struct app *self, int64_t from_us, int64_t now_us) {
-    /* Once the cluster is back, a stall of a few seconds must not end the application's trial. */
+    /* Once the cluster has recovered, a gap of a few seconds must not end the wait for the
+     * application. */
     const bool is_lagging = self->has_outage && self->lag_us > CLUSTER_GAP_US;
     const int64_t max_gap_us = CLUSTER_GAP_US + (is_lagging ? self->limit_us / 10 : 0);
 

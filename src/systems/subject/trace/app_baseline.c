@@ -1,5 +1,5 @@
-/* Windows are long enough to even out bursts and chance.  What variation is left shows between the
- * windows of the baseline, so the worst of them is the reference. */
+/* Baseline statistics.  Windows are long enough to average out bursts and noise.  The remaining
+ * variation shows between the baseline's windows, so the worst one is the reference. */
 #include "systems/subject/trace/app_baseline.h"
 
 #include <string.h>
@@ -10,15 +10,15 @@
 
 #define GAP_MARGIN_US (400 * US_PER_MS)
 #define MIN_WINDOW_US (1500 * US_PER_MS)
-#define SAMPLING_US (15 * US_PER_S) /* the longest that a window waits for WINDOW_SAMPLES */
-#define WARM_UP_US (30 * US_PER_S)  /* after this, a change of throughput is taken for chance */
+#define SAMPLING_US (15 * US_PER_S) /* maximum time to wait for WINDOW_SAMPLES */
+#define WARM_UP_US (30 * US_PER_S)  /* after this, changes in throughput are treated as noise */
 #define MIN_SHARE (APP_MIN_PERCENT / 100.0)
 enum {
     SOURCE_SAMPLES = 3,
-    WINDOW_SAMPLES = 100, /* of random arrivals, whose count then varies by a tenth */
-    RANDOM_SAMPLES = 36,  /* with fewer of them, even a quarter of the throughput can be chance */
-    RANDOM_GAPS = 14,     /* one gap in a million of theirs is longer than so many mean ones */
-    STANDARD_ERRORS = 2,  /* by so many, the baseline may have been above their true rate */
+    WINDOW_SAMPLES = 100, /* with random arrivals, this count varies by 10% */
+    RANDOM_SAMPLES = 36,  /* with fewer random arrivals, a quarter of the throughput can be noise */
+    RANDOM_GAPS = 14,     /* one random gap in a million exceeds this many mean gaps */
+    STANDARD_ERRORS = 2,  /* allowed overestimate of the true rate in the baseline */
 };
 
 /* ---- windows ---- */
@@ -90,7 +90,7 @@ void app_baseline_event(struct app_baseline *self, const struct event *event) {
     if (kind != SYSTEM_EVENT_APP_SERVED && kind != SYSTEM_EVENT_APP_JOB)
         return;
 
-    /* What was measured without this source is not the whole application. */
+    /* Start over: earlier samples did not cover the whole application. */
     const int64_t t_us = time_min(payload->printed_us, event->t_us);
     if (self->source[payload->app_source].count == 0) {
         self->all = (struct app_samples){ 0 };
@@ -118,8 +118,8 @@ struct app_window app_baseline_total(const struct app_baseline *self) {
     return total;
 }
 
-/* Returns the variance of the gaps over their squared mean: 0 if they are all equal, and 1 for
- * random arrivals.  Bursts have more, but the length of the windows allows for those. */
+/* Returns the squared coefficient of variation of the gaps: 0 for regular and 1 for random
+ * arrivals.  Capped at 1, because the window length already allows for bursts. */
 static double randomness(const struct app_baseline *self) {
     const double mean_us = (double)app_baseline_mean_gap_us(self);
     if (mean_us == 0)
@@ -153,7 +153,7 @@ int64_t app_baseline_mean_gap_us(const struct app_baseline *self) {
     return all->count > 1 ? (all->last_us - all->first_us) / (int64_t)(all->count - 1) : 0;
 }
 
-/* Returns the time of so many mean gaps for random arrivals, and less the more regular they are. */
+/* Returns `gaps` mean gaps, scaled by randomness(). */
 static int64_t random_gaps_us(const struct app_baseline *self, int gaps) {
     return (int64_t)(gaps * randomness(self) * (double)app_baseline_mean_gap_us(self));
 }
@@ -162,7 +162,7 @@ int64_t app_baseline_max_gap_us(const struct app_baseline *self) {
     if (self->idle_us > 0)
         return self->idle_us;
 
-    /* For regular output that is less than two gaps, so that one missed turn shows. */
+    /* For regular output this is less than two gaps, so that one missed line is detected. */
     const int64_t seen_us = 2 * self->all.longest_gap_us - app_baseline_mean_gap_us(self) / 2;
     return time_max(seen_us, random_gaps_us(self, RANDOM_GAPS)) + GAP_MARGIN_US;
 }
@@ -191,7 +191,7 @@ enum app_comparison app_baseline_compare(const struct app_baseline *self,
             1 - app_window_error_rate(window) < (1 - app_window_error_rate(reference)) * MIN_SHARE;
     }
 
-    /* A few random arrivals can all have come quickly by chance. */
+    /* With few random arrivals, the baseline may be high by chance. */
     const struct app_window total = app_baseline_total(self);
     const double deficit = 1 - throughput / (app_window_throughput(&total) * MIN_SHARE);
     is_slower &= deficit * deficit * (double)total.successes >=

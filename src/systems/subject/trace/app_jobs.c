@@ -1,4 +1,5 @@
-/* Only counts are kept here.  workload/job_history.h has the jobs, and completes their events. */
+/* Counts the application's jobs.  workload/job_history.h tracks the individual jobs and annotates
+ * their events. */
 #include "systems/subject/trace/app_jobs.h"
 
 #include "core/base/text.h"
@@ -29,7 +30,7 @@ static void on_line(struct app_jobs *self, const struct event *event) {
     } else if (payload->work_kind != WORK_BEGINS && payload->job_status == JOB_BEGUN) {
         on_end(self, payload->job_number, event->t_us);
     } else if (payload->job_status == JOB_NEW) {
-        self->has_later_ended = true; /* a worker can be quicker than the producer's line */
+        self->has_later_ended = true; /* a worker's line can precede the producer's */
     }
 }
 

@@ -1,4 +1,4 @@
-/* Measures a real system by its clients' writes, and words what only clients can tell. */
+/* Computes and formats the metrics that come from the clients' writes. */
 #include "systems/subject/trace/client_summary.h"
 
 #include "core/base/node.h"
@@ -16,10 +16,10 @@
 #include "systems/subject/trace/work.h"
 #include "systems/subject/trace/writes.h"
 
-/* ---- the numbers ---- */
+/* ---- metrics ---- */
 
-/* Fills in the downtime of each client, and the stale reads.  Like lost writes, these are 0 only
- * once the clients have read back. */
+/* Fills in the downtime of each client and the stale reads.  Zero stale reads are reported only
+ * after a read-back. */
 static void measure_clients(struct summary *self, const struct state *state, int64_t now_us) {
     struct client_summary *clients = client_summary(self);
     const struct writes *writes = &system_state(state)->writes;
@@ -38,8 +38,8 @@ static void measure_clients(struct summary *self, const struct state *state, int
     clients->longest_stale = stale->longest;
 }
 
-/* Fills in what the clients of a real system have measured.  Clients that never had a write
- * acknowledged may be at fault themselves, and have measured nothing. */
+/* Fills in the write metrics.  They stay unmeasured if no write was ever acknowledged, because the
+ * clients themselves may be broken. */
 static void measure_writes(struct summary *self, const struct state *state, int64_t now_us) {
     const struct writes *writes = &system_state(state)->writes;
     if (writes->acknowledged == 0)
@@ -80,14 +80,14 @@ static void measure(struct summary *self, const struct state *state, int64_t now
     if (self->leadership != LEADERSHIP_NEVER)
         measure_writes(self, state, now_us);
 
-    /* Two leaders that work are a split brain, even if only one of them takes writes. */
+    /* Two working leaders are a split brain, even if only one of them accepts writes. */
     const struct work_metrics work = work_metrics(&system->work, now_us);
     if (!system->has_store && work.split_us > time_max(self->split_brain_us, 0)) {
         self->split_brain_us = work.split_us;
         self->split_nodes = work.worst.nodes;
     }
 
-    /* Whether a blocked port has kept primaries apart is not known. */
+    /* It is unknown whether a blocked port separated the primaries. */
     if (self->has_many_leaders && system->was_firewalled && self->split_brain_us == 0)
         self->split_brain_us = SUMMARY_UNMEASURED;
 }
@@ -108,15 +108,14 @@ static void report_intervals(const struct state *state, int64_t now_us,
     writes_report_intervals(&system_state(state)->writes, now_us, listener);
 }
 
-/* Receives the stretches that the clients' writes show. */
 static void on_write_interval(void *context, bool is_gap, int64_t from_us, int64_t until_us) {
     summary_intervals_add(context, is_gap ? SUMMARY_DOWNTIME : SUMMARY_SPLIT_BRAIN, from_us,
                           until_us);
 }
 
-/* With clients the intervals are known only at the end, since a write may yet turn out to be lost.
- * But the state keeps only the latest writes.  If it has just summed up older ones, their intervals
- * are taken from the copy that was made before. */
+/* Intervals are final only at the end of the run, because a write may still turn out to be lost.
+ * The state keeps only the latest spans, so the intervals of evicted spans are taken from the
+ * previous copy of the state. */
 static void update_intervals(struct summary_intervals *self, const struct state *state,
                              int64_t now_us, bool is_end) {
     const struct interval_listener listener = { on_write_interval, self };
@@ -132,7 +131,7 @@ static void update_intervals(struct summary_intervals *self, const struct state 
     *before = system_state(state)->writes;
 }
 
-/* ---- words ---- */
+/* ---- formatting ---- */
 
 static bool has_client_with_downtime(const struct summary *self) {
     const struct client_summary *clients = client_summary(self);
@@ -198,7 +197,7 @@ static const char *client_key(uint8_t client) {
     return client == CLIENT_EXTERNAL ? EXTERNAL_CLIENT_NAME : node_name(client);
 }
 
-/* Writes the member `clients`: the downtime of each, and their stale reads. */
+/* Writes the JSON member `clients`: per-client downtime and stale reads. */
 static void write_clients(struct writer *self, const struct summary *summary) {
     const struct client_summary *clients = client_summary(summary);
     const struct stale_interval *longest = &clients->longest_stale;
@@ -248,7 +247,7 @@ void writer_missing_writes(struct writer *self, const struct writes *writes) {
     writer_end(self);
 }
 
-/* ---- the source ---- */
+/* ---- summary source ---- */
 
 static const struct summary_source by_writes = {
     .measure = measure,

@@ -1,4 +1,4 @@
-/* The table of these commands, and how their arguments are read and printed. */
+/* The table of system commands, with their parsers and printers. */
 #include "systems/subject/trace/commands.h"
 
 #include "core/base/node.h"
@@ -28,7 +28,7 @@ static void print_call(const struct command *command, const struct unresolved *u
     command_print_nodes(command, unresolved, out);
 }
 
-/* A switchover completes nothing, also where it is written as `call resign`. */
+/* A switchover is not part of reviving a node, even if written as `call resign`. */
 static bool call_completes_revive(const struct command *command) {
     return !text_equal(system_command(command)->action, VERB_RESIGN);
 }

@@ -1,4 +1,4 @@
-/* The lists are kept as text, since their entries differ much in length. */
+/* Stores configuration lists as text, because their entries vary widely in length. */
 #include "systems/subject/trace/configuration.h"
 
 #include <string.h>
@@ -21,7 +21,8 @@ static void parse_field(const char **at, char separator, char *out, size_t bytes
     *at += length + ((*at)[length] == separator);
 }
 
-/* Inserts `more` at an offset into the string in lines[0, bytes).  False: it does not fit. */
+/* Inserts `more` at `offset` into the string in lines[0, bytes).  Returns false if it does not
+ * fit. */
 static bool insert(char *lines, size_t bytes, size_t offset, const char *more) {
     const size_t used = strlen(lines), length = strlen(more);
     if (used + length >= bytes)
@@ -225,8 +226,8 @@ void versions_describe(const char versions[NODES_MAX][NAME_BYTES], struct text *
 
 /* ---- advice that depends on the settings ---- */
 
-/* Returns whether some node has one of `values`, which are separated by `|`, or with is_negated
- * whether some node has none of them. */
+/* Returns true if some node has one of the `|`-separated `values` or, with is_negated, none of
+ * them. */
 static bool setting_matches(const struct server_settings *self, const char *name,
                             const char *values, bool is_negated) {
     const char *list = text_temp("|%s|", values);
@@ -245,7 +246,7 @@ static bool setting_matches(const struct server_settings *self, const char *name
     return !is_reported && (strstr(list, "||") != NULL) != is_negated;
 }
 
-/* Cuts the conditions off the end of a clause, and returns whether all hold. */
+/* Removes the trailing conditions from a clause, and returns true if all hold. */
 static bool strip_conditions(const struct server_settings *self, char *clause) {
     for (char *open; (open = strrchr(clause, '[')) != NULL;) {
         char *sign = strchr(open, '='), *close = open + strlen(open) - 1;

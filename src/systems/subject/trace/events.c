@@ -1,4 +1,4 @@
-/* The table of these events, with their JSON fields and their words. */
+/* The table of system events, with their JSON fields and descriptions. */
 #include "systems/subject/trace/events.h"
 
 #include <stddef.h>
@@ -66,7 +66,7 @@ static void describe_impact(const struct event *event, struct text *out) {
         impact_describe(system_event(event)->impact, system_event(event)->impact_count, out);
 }
 
-/* Gives the tables of fields a name for each member of an event, ours included. */
+/* Lets the field tables name every member of an event, including the payload. */
 union event_layout {
     struct event event;
     struct {
@@ -85,7 +85,7 @@ union event_layout {
 
 #define RECORD union event_layout
 #define NODE FIELD("node", NODE, event.node, ALWAYS)
-#define CLIENT FIELD("node", NODE_OR_NULL, event.node, ALWAYS) /* null: the outside client */
+#define CLIENT FIELD("node", NODE_OR_NULL, event.node, ALWAYS) /* null: the external client */
 #define APP_SOURCE RANGE("source", payload.app_source, 0, APP_REQUESTS, SET)
 #define WRITES                                                                                     \
     CLIENT, FIELD("by_leader", BOOL, payload.by_leader, ALWAYS),                                   \

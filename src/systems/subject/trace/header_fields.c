@@ -1,4 +1,4 @@
-/* The JSON fields of struct system_setup, and what they tell. */
+/* The JSON fields of struct system_setup, and their validation. */
 #include "systems/subject/trace/header_fields.h"
 
 #include "core/trace/fields.h"
@@ -77,7 +77,7 @@ const struct json_field system_setup_fields[] = {
 #undef RECORD
 
 bool system_wrote_header(const struct trace_header *header) {
-    /* No other subject has a choice of timeouts. */
+    /* No other subject writes `timeouts`. */
     return header->programs.command[0] != '\0' && system_setup(header)->timeouts[0] != '\0';
 }
 

@@ -1,4 +1,4 @@
-/* The setup of a real system or a service in the header of its trace. */
+/* Serializes the setup of a real system or service in the trace header. */
 #pragma once
 
 #include <stdbool.h>
@@ -8,7 +8,7 @@
 
 extern const struct json_field system_setup_fields[];
 
-/* See matches_header() and check_header() in struct subject_trace. */
+/* These implement matches_header() and check_header() of struct subject_trace. */
 bool system_wrote_header(const struct trace_header *header);
 bool service_wrote_header(const struct trace_header *header);
 const char *system_check_header(const struct trace_header *header);

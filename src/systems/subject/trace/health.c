@@ -23,7 +23,7 @@ enum { PERSISTENT_FAILURES = 3 };
 const char *const health_method_names[HEALTH_METHOD_COUNT] = { "role", "local-read",
                                                                "replication-status" };
 
-/* ---- folding ---- */
+/* ---- events ---- */
 
 static void on_compared(struct member_health *self, const struct event *event) {
     const struct system_event *payload = system_event(event);
@@ -58,7 +58,7 @@ static void on_command(struct health *self, const struct event *event) {
     if (command_compares_members(&event->command))
         self->requested_us = event->t_us;
 
-    /* Failures during a fault say nothing about the time after its repair. */
+    /* Failures during a fault are irrelevant after its repair. */
     for (uint8_t node = 0; node < NODES_MAX && command_disturbs(&event->command); node++)
         self->member[node].failures = 0;
 }
@@ -78,8 +78,8 @@ void health_fold(struct state *state, const struct event *event) {
 
     struct member_health *member = &self->member[event->node];
     if (system_event_kind(event) == SYSTEM_EVENT_COMPARED) {
-        /* A member that is still joining has to fail, and load can make that last any time.  So
-         * such a failure only replaces the last one. */
+        /* Comparisons fail while a member is joining, which can take arbitrarily long under load.
+         * So such a failure does not increase the count. */
         const char *role = state->node[event->node].role_name;
         if (text_equal(role, ROLE_NAME_STARTING) || text_equal(role, "syncing"))
             member->failures -= member->failures > 0;
@@ -232,7 +232,7 @@ static void add_comparison(const struct member_health *member, struct text *out)
     add_reason(member, out);
 }
 
-/* Returns false, and adds nothing, if both the manager and the server run. */
+/* Appends which component is down or paused.  Returns false if both run. */
 static bool add_component(const struct state *state, uint8_t node, struct text *out) {
     for (enum component i = 0; i < COMPONENT_COUNT; i++) {
         const enum component_status status = system_state(state)->node[node].component[i];

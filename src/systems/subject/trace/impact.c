@@ -1,4 +1,4 @@
-/* Sums up the impacts of faults, and puts them into words. */
+/* Sums and formats the impacts of faults. */
 #include "systems/subject/trace/impact.h"
 
 #include <string.h>

@@ -1,4 +1,5 @@
-/* A job that never began has printed no name, so it is told by the one before it. */
+/* Formats job findings.  A job that never began has no name, so it is identified by its
+ * predecessor. */
 #include "systems/subject/trace/job_describe.h"
 
 #include <inttypes.h>
@@ -11,7 +12,7 @@
 
 enum {
     SKIP_LINES_MAX = 5,
-    HANDOVERS_MIN = 2, /* so many changes of the worker are no accident of the start */
+    HANDOVERS_MIN = 2, /* fewer changes of worker may be due to startup */
 };
 
 void job_repeat_describe(const struct job_repeat *self, struct text *out) {

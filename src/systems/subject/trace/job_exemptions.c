@@ -1,5 +1,5 @@
-/* Nobody sees which copy has claimed a job that never begins.  So the holder is the copy that ran
- * the last one, and where copies take turns it may be any. */
+/* Decides when a skipped job is exempt.  The owner of a job that never begins is unknown, so the
+ * holder is the instance that ran the last job, or any instance if they alternate. */
 #include "systems/subject/trace/job_exemptions.h"
 
 #include <stddef.h>
@@ -13,11 +13,11 @@
 #include "systems/subject/trace/commands.h"
 #include "systems/subject/trace/state.h"
 
-enum { HOLDER_JOBS = 3 }; /* a copy that has run so many in a row holds the schedule */
+enum { HOLDER_JOBS = 3 }; /* consecutive jobs that make an instance the holder */
 
-/* ---- the faults ---- */
+/* ---- faults ---- */
 
-/* It is not known which node of the store a copy uses, so it needs them all. */
+/* It is unknown which store node an instance uses, so it must reach all of them. */
 static bool is_partitioned(const struct state *state, uint8_t node) {
     const struct node_set reached =
         set_intersect(cuts_mutual(&state->cuts, node), state_running(state));
@@ -36,7 +36,7 @@ static bool is_faulted(const struct state *state, uint8_t node) {
     return status->paused || is_partitioned(state, node);
 }
 
-/* A job that was claimed by a wrong clock is missed only when the true time gets there. */
+/* A job claimed under a wrong clock is missed only when the true time catches up. */
 static void on_clock(struct job_faults *self, const struct state *state) {
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
         const int64_t offset_us = state->clock_offset_us[i];
@@ -90,7 +90,7 @@ void job_holder_update(struct job_holder *self, const struct job_faults *faults,
     if (!set_is_empty(newly_faulted))
         self->others = (struct job_exemption){ EXEMPTION_HOLDER, now_us };
 
-    /* A copy may go on waiting for a store that is back. */
+    /* An instance may keep waiting after the store has recovered. */
     const bool is_blocked = set_has(faults->faulted, self->node) || is_none_left;
     const bool was_store_unavailable =
         self->current.kind == EXEMPTION_STORE && self->current.until_us == TIME_NEVER;

@@ -7,7 +7,7 @@
 #include "core/base/text.h"
 #include "core/base/time.h"
 
-/* The Unix times of the years 2023 and 2049.  A wider range would leave the unit in doubt. */
+/* The Unix times of the years 2023 and 2049.  A wider range would make the unit ambiguous. */
 #define EARLIEST_US (INT64_C(1700000000) * US_PER_S)
 #define LATEST_US (INT64_C(2500000000) * US_PER_S)
 
@@ -15,7 +15,7 @@ static bool is_digit(char c) {
     return c >= '0' && c <= '9';
 }
 
-/* Returns the value of the two digits with which a text begins, or -1. */
+/* Returns the value of the two digits at `at`, or -1. */
 static int64_t two_digits(const char *at) {
     return is_digit(at[0]) && is_digit(at[1]) ? (at[0] - '0') * 10 + (at[1] - '0') : -1;
 }

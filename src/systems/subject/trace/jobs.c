@@ -1,8 +1,9 @@
-/* Counts the jobs that are repeated, and holds the new ones against their periods.
+/* Counts repeated jobs, and matches new jobs to their periods.
  *
- * When a period begins is not known, but no job comes before it is due.  So the earliest jobs show
- * the phase, and the others are late.  A period that has nearly passed is missed, and a job that
- * comes when none is due catches a missed one up.  Names that tell a time need no such guess. */
+ * The start of a period is unknown, but no job runs before it is due, so the earliest jobs
+ * determine the phase.  A period is missed once it has nearly passed, and a job that arrives when
+ * none is due catches up a missed period.  Job names with a timestamp need no such estimate.
+ */
 #include "systems/subject/trace/jobs.h"
 
 #include <string.h>
@@ -22,13 +23,13 @@
 #include "systems/subject/trace/state.h"
 #include "systems/subject/trace/work.h"
 
-/* A service that stands still, or has left a job, may have to wait so much longer for a lease. */
+/* Extra time for an idle service, or an abandoned job, to wait for a lease to expire. */
 #define LEASE_US (50 * US_PER_S)
-/* Each of these divides the period. */
+/* Fractions of the period. */
 enum {
-    MARGIN_DIVISOR = 8, /* a job that comes this close to the next period belongs to that */
-    EARLY_DIVISOR = 4,  /* one that is earlier than this cannot be the one that is due */
-    DRIFT_DIVISOR = 50, /* a timer may lose so much in each period */
+    MARGIN_DIVISOR = 8, /* a job this close to the next period belongs to that period */
+    EARLY_DIVISOR = 4,  /* a job earlier than this cannot be the one that is due */
+    DRIFT_DIVISOR = 50, /* allowed timer drift per period */
 };
 
 void jobs_init(struct jobs *self, const struct trace_header *header) {
@@ -48,7 +49,7 @@ static struct job_id id_of(const char *name, const char *lock) {
     return id;
 }
 
-/* Returns when it happened: a line becomes an event a little later. */
+/* Returns when the event happened.  A work line becomes an event with a delay. */
 static int64_t time_of(const struct event *event) {
     return system_event_kind(event) == SYSTEM_EVENT_WORK
                ? time_min(system_event(event)->printed_us, event->t_us)
@@ -69,7 +70,7 @@ static bool names_job(const struct event *event) {
            work_line(event)->job[0] != '\0';
 }
 
-/* Returns the copies that have finished its job, or none for an application. */
+/* Returns the instances that have finished the event's job; empty for an application. */
 static struct node_set finishers(const struct event *event) {
     return system_event_kind(event) == SYSTEM_EVENT_WORK
                ? set_with(system_event(event)->finished_by, event->node)
@@ -112,8 +113,8 @@ static void remove_skip(struct jobs *self, struct job_skip *skip) {
     memmove(skip, skip + 1, (size_t)(last - skip) * sizeof *skip);
 }
 
-/* Forgets the oldest skip that is decided.  If none is, one from the middle goes uncounted, so that
- * the oldest still reach their deadlines. */
+/* Evicts the oldest decided skip.  If there is none, evicts one from the middle, so that the oldest
+ * still reach their deadlines. */
 static void evict_skip(struct jobs *self) {
     int at = 0;
     while (at < JOB_SKIPS_MAX / 2 && !job_skip_counts(&self->skip[at]))
@@ -124,7 +125,7 @@ static void evict_skip(struct jobs *self) {
     remove_skip(self, &self->skip[at]);
 }
 
-/* Adds a skip that has no jobs as yet. */
+/* Appends a skip whose count is still 0. */
 static struct job_skip *add_skip(struct jobs *self, struct job_skip skip) {
     if (self->skip_count == JOB_SKIPS_MAX)
         evict_skip(self);
@@ -133,7 +134,7 @@ static struct job_skip *add_skip(struct jobs *self, struct job_skip skip) {
     return &self->skip[self->skip_count++];
 }
 
-/* A skip that has no job left is removed. */
+/* Removes the skip if its count drops to 0. */
 static void change_count(struct jobs *self, struct job_skip *skip, int64_t change) {
     skip->count += change;
     self->skipped += job_skip_counts(skip) ? change : 0;
@@ -143,7 +144,7 @@ static void change_count(struct jobs *self, struct job_skip *skip, int64_t chang
 
 /* ---- time ---- */
 
-/* Returns the latest time at which a job may be due that this excuse covers. */
+/* Returns the latest due time that the exemption covers. */
 static int64_t exempt_until_us(const struct jobs *self, const struct job_schedule *schedule,
                                struct job_exemption exemption) {
     if (exemption.kind == EXEMPTION_NONE)
@@ -154,7 +155,7 @@ static int64_t exempt_until_us(const struct jobs *self, const struct job_schedul
     return has_resumed ? over_us : after_lease_us(self, exemption.until_us);
 }
 
-/* Returns the skip to which the period that is due belongs, which may be a new one. */
+/* Returns the skip for the period that is due, adding one if necessary. */
 static struct job_skip *skip_for(struct jobs *self, uint8_t lock, enum exemption_kind exemption) {
     const struct job_schedule *schedule = &self->schedule[lock];
     for (struct job_skip *skip = self->skip; skip < self->skip + self->skip_count; skip++) {
@@ -187,7 +188,7 @@ static int64_t advance_periods(const struct jobs *self, struct job_schedule *sch
     return periods;
 }
 
-/* The jobs that are due up to until_us have not come. */
+/* Marks the jobs due up to until_us as missed. */
 static void miss_until(struct jobs *self, uint8_t lock, int64_t until_us) {
     struct job_schedule *schedule = &self->schedule[lock];
     const struct job_exemption exemption = job_holder_exemption(&schedule->holder, &self->faults);
@@ -228,8 +229,8 @@ static void advance_time(struct jobs *self, int64_t t_us) {
 
 /* ---- new jobs ---- */
 
-/* Returns by how many periods `timestamp` is after `base`, or INT64_MIN if that is no whole number.
- */
+/* Returns the number of periods from `base` to `timestamp`, or INT64_MIN if that is not an
+ * integer. */
 static int64_t periods_after(const struct jobs *self, struct job_timestamp base,
                              struct job_timestamp timestamp) {
     const int64_t after_us = timestamp.time_us - base.time_us;
@@ -238,7 +239,7 @@ static int64_t periods_after(const struct jobs *self, struct job_timestamp base,
                : INT64_MIN;
 }
 
-/* Returns the missed periods among which is that of this stamp, or NULL. */
+/* Returns the skip that contains the period of `timestamp`, or NULL. */
 static struct job_skip *skip_of_timestamp(struct jobs *self, uint8_t lock,
                                           struct job_timestamp timestamp) {
     for (struct job_skip *skip = self->skip; skip < self->skip + self->skip_count; skip++) {
@@ -250,7 +251,7 @@ static struct job_skip *skip_of_timestamp(struct jobs *self, uint8_t lock,
     return NULL;
 }
 
-/* Returns the latest missed periods that are still waited for, or NULL. */
+/* Returns the latest skip that can still be caught up, or NULL. */
 static struct job_skip *awaited_skip(struct jobs *self, uint8_t lock) {
     for (int i = self->skip_count - 1; i >= 0; i--) {
         struct job_skip *skip = &self->skip[i];
@@ -262,7 +263,7 @@ static struct job_skip *awaited_skip(struct jobs *self, uint8_t lock) {
     return NULL;
 }
 
-/* The schedule's last job makes up for the period at this place of a skip. */
+/* Credits the schedule's last job to the period at `index` in a skip. */
 static void catch_up(struct jobs *self, struct job_skip *skip, int64_t index) {
     if (index == 0) {
         skip->job = self->schedule[skip->lock].last;
@@ -276,8 +277,8 @@ static void catch_up(struct jobs *self, struct job_skip *skip, int64_t index) {
     change_count(self, skip, -1);
 }
 
-/* Gives the schedule's last job its period.  While one is awaited, a job may be either that or the
- * next, and so says nothing about the phase. */
+/* Assigns the schedule's last job to a period.  While a skip can be caught up, the job is ambiguous
+ * and does not adjust the phase. */
 static void assign_period(struct jobs *self, uint8_t lock, struct job_timestamp timestamp) {
     struct job_schedule *schedule = &self->schedule[lock];
     const int64_t t_us = schedule->last_us, every_us = self->every_us;
@@ -305,7 +306,7 @@ static void on_new_job(struct jobs *self, uint8_t lock, const struct event *even
     struct job_schedule *schedule = &self->schedule[lock];
     const struct job_timestamp timestamp = job_timestamp_of(work_line(event)->job, self->every_us);
 
-    /* If the jobs before were late and this one is not, only its name shows the gap. */
+    /* If the earlier jobs were late and this one is not, only its name reveals the gap. */
     if (periods_after(self, schedule->timestamp, timestamp) == 1)
         miss_until(self, lock, schedule->due_us);
 
@@ -324,7 +325,7 @@ static void on_new_job(struct jobs *self, uint8_t lock, const struct event *even
 
 /* ---- unfinished jobs ---- */
 
-/* A job that is begun again or finished is no longer left. */
+/* A job that is restarted or finished no longer counts as unfinished. */
 static void cancel_unfinished(struct jobs *self, uint8_t lock, const char *name) {
     for (int i = self->skip_count - 1; i >= 0; i--) {
         struct job_skip *skip = &self->skip[i];
@@ -354,7 +355,7 @@ static void add_unfinished(struct jobs *self, const struct work *work, const str
 
 /* ---- events ---- */
 
-/* A fault also excuses what its copy may just have been about to finish or catch up. */
+/* A fault also exempts the jobs that its instance may have been about to finish or catch up. */
 static void exempt_late_jobs(struct jobs *self, struct node_set newly_faulted) {
     for (struct job_skip *skip = self->skip; skip < self->skip + self->skip_count; skip++) {
         const bool is_late =
@@ -413,7 +414,7 @@ void jobs_event(struct jobs *self, const struct state *state, const struct event
         jobs_update_faults(self, state, event);
 }
 
-/* ---- questions ---- */
+/* ---- queries ---- */
 
 struct jobs jobs_at(const struct jobs *self, int64_t now_us) {
     struct jobs jobs = *self;
@@ -435,8 +436,8 @@ int64_t jobs_next_change_us(const struct jobs *self) {
     return time_plus(next_us, WORK_LAG_US);
 }
 
-/* Returns when it fails that a schedule has stood still since before planned_end_us, or TIME_PAST.
- */
+/* Returns when a schedule that has been idle since before planned_end_us fails the run, or
+ * TIME_PAST. */
 static int64_t idle_deadline_us(const struct jobs *self, const struct job_schedule *schedule,
                                 int64_t planned_end_us) {
     const struct job_exemption exemption = job_holder_exemption(&schedule->holder, &self->faults);

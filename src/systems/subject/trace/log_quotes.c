@@ -30,7 +30,7 @@ static uint32_t saturated_sum(uint32_t a, uint32_t b) {
     return a <= UINT32_MAX - b ? a + b : UINT32_MAX;
 }
 
-/* Is `a` more likely than `b` to bear on a failure? */
+/* Returns true if `a` is more likely than `b` to be relevant to a failure. */
 static bool outranks(const struct log_quote *a, const struct log_quote *b) {
     if (a->class != b->class)
         return a->class > b->class;
@@ -43,9 +43,9 @@ static bool is_same_problem(const struct log_quote *a, const struct log_quote *b
     return text_equal(a->rules, b->rules) && text_equal(a->problem, b->problem);
 }
 
-/* ---- folding ---- */
+/* ---- events ---- */
 
-/* Can our own faults explain that the line's peer does not answer? */
+/* Returns true if an injected fault explains why the line's peer is unreachable. */
 static bool is_expected(const struct log_quotes *self, const struct system_event *line) {
     if (line->match_class != MATCH_UNREACHABLE)
         return false;
@@ -54,8 +54,8 @@ static bool is_expected(const struct log_quotes *self, const struct system_event
     return self->was_cut || set_has(self->stopped, line->peer);
 }
 
-/* In a full table, a line replaces the least relevant of those whose problem is there twice.  Or
- * else it replaces the least relevant of all, unless that ranks higher or belongs to a failure. */
+/* Inserts a quote.  If the table is full, replaces the least relevant quote with a duplicate
+ * problem, or else the least relevant of all, unless that ranks higher or belongs to a failure. */
 static void insert(struct log_quotes *self, const struct log_quote *quote) {
     if (self->count < QUOTES_STORED_MAX) {
         self->quote[self->count++] = *quote;
@@ -128,7 +128,7 @@ static void on_server_exit(struct state *state, const struct event *event) {
     text_copy(last->error, sizeof last->error, event->custom_text);
 }
 
-/* Forgets what has passed, but not a server that is still down. */
+/* Discards the lines and exits of passed phases, except for servers that are still down. */
 static void begin_phase(struct state *state, bool is_baseline) {
     struct log_quotes *self = &system_state(state)->quotes;
     self->phase = is_baseline ? QUOTES_BASELINE : QUOTES_FAULTS;
@@ -158,7 +158,7 @@ void log_quotes_fail(struct log_quotes *self) {
     }
 }
 
-/* A run that gives up after a check has stayed undecided only repeats that. */
+/* Giving up after an undecided check is not a second failure. */
 static bool is_failure(const struct log_quotes *self, const struct event *event) {
     if (event->kind == EVENT_COMMAND)
         return command_is_note(&event->command, NOTE_UNDECIDED) ||

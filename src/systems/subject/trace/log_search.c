@@ -1,4 +1,4 @@
-/* Follows the searches in logs, and puts their results into words. */
+/* Tracks log searches and formats their results. */
 #include "systems/subject/trace/log_search.h"
 
 #include "core/base/node.h"

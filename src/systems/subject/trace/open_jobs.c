@@ -1,5 +1,5 @@
-/* A job that was broken off stays in the list, since the last lines of a copy that was killed
- * become events only after its end. */
+/* The list of unfinished jobs.  An aborted job stays in the list, because the last lines of a
+ * killed instance become events after its stop. */
 #include "systems/subject/trace/open_jobs.h"
 
 #include <string.h>
@@ -14,7 +14,7 @@ static bool is_of(const struct open_job *job, uint8_t lock, uint8_t node) {
     return job->lock == lock && job->node == node;
 }
 
-/* Returns the job's place, or -1. */
+/* Returns the job's index, or -1. */
 static int find(const struct open_jobs *self, uint8_t lock, uint8_t node, const char *name) {
     int at = self->count - 1;
     while (at >= 0 && !(is_of(&self->job[at], lock, node) && text_equal(self->job[at].name, name)))

@@ -1,5 +1,5 @@
-/* Reads, prints and describes the packets that `block` and `unblock` are about.
- * The peers after `with` are the command's `target`. */
+/* Parses, prints and describes packet filters.  The peers after `with` are stored in the command's
+ * `target`. */
 #include "systems/subject/trace/packet_filter.h"
 
 #include "core/base/node.h"
@@ -19,7 +19,7 @@ static const char *const match_words[MATCH_ALL] = { PACKET_MATCHES(X) };
 static const char *const match_names[MATCH_ALL] = { PACKET_MATCHES(X) };
 #undef X
 
-/* Returns the index of the next word among so many, or `count` if it is none of them. */
+/* Returns the index of the next word in `choices`, or `count` if it is not there. */
 static uint8_t read_optional(struct reader *in, const char *const *choices, int count) {
     const int index = reader_choice(in, choices, count);
     return (uint8_t)(index < 0 ? count : index);
@@ -35,11 +35,11 @@ static bool read_match(struct reader *in, struct packet_filter *out) {
     return true;
 }
 
-/* A name may stand on both sides, because that is what the trace has for `block A with all`. */
+/* A node may appear on both sides, because the trace expands `block A with all` that way. */
 static bool read_peers(struct reader *in, struct command *out, struct unresolved *unresolved) {
     in->used_nodes = SET_EMPTY;
 
-    /* So may a word, as in `block all with all outside`. */
+    /* So may a selector, as in `block all with all outside`. */
     struct unresolved peers = { .selectors = { 0 } };
     const bool has_nodes =
         node_list_read(in, NODE_LIST_TARGET, unresolved != NULL ? &peers : NULL, &out->target);

@@ -1,4 +1,4 @@
-/* Questions about the setup of a real system or a service. */
+/* Queries on the setup of a real system or service. */
 #include "systems/subject/trace/setup.h"
 
 #include "core/base/node.h"
@@ -67,7 +67,7 @@ bool header_is_scheduled(const struct trace_header *header) {
 }
 
 void timers_of_system(int64_t failover_us, struct timers *out) {
-    out->vote_timeout_us = failover_us; /* the P of scenarios */
+    out->vote_timeout_us = failover_us; /* the unit P in scenarios */
     out->lease_us = failover_us;
     out->heartbeat_us = failover_us / 3;
 }

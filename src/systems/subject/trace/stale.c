@@ -1,4 +1,4 @@
-/* Sums up stale reads, and puts them into words.  They are found in systems/workload/lookups.c. */
+/* Sums and formats stale reads.  systems/workload/lookups.c detects them. */
 #include "systems/subject/trace/stale.h"
 
 #include "core/base/node.h"

@@ -1,4 +1,4 @@
-/* Folds the events of a real system or a service into its part of the state. */
+/* Applies the events of a real system or service to its part of the state. */
 #include "systems/subject/trace/state.h"
 
 #include "core/base/node.h"
@@ -30,7 +30,7 @@
 #include "systems/subject/trace/configuration.h"
 #include "core/trace/leaders.h"
 
-/* ---- folding ---- */
+/* ---- events ---- */
 
 static void begin_system(struct state *state, const struct trace_header *header) {
     struct system_state *system = system_state(state);
@@ -61,7 +61,7 @@ static void begin_system(struct state *state, const struct trace_header *header)
     work_init(&system->work, header);
     jobs_init(&system->jobs, header);
 
-    /* The store is known before its nodes have said what they are. */
+    /* The store nodes are known before they report their roles. */
     for (uint8_t i = 0; i < header->elect.nodes; i++) {
         if (set_has(header_store(header), i))
             voters_set_role(&state->voters, i, "store");
@@ -84,7 +84,7 @@ static void on_command(struct state *state, const struct command *command) {
         log_search_begin(&system->log_search, command);
 }
 
-/* A node that runs counts as fenced only with the STOP that follows. */
+/* A running node counts as fenced only at the STOP event that follows. */
 static void on_fence(struct state_node *node, struct system_node_state *system_node,
                      const struct system_event *fence) {
     system_node->is_powered_on_by_peer = fence->fence_action != FENCE_OFF;
@@ -98,7 +98,6 @@ static void on_fence(struct state_node *node, struct system_node_state *system_n
         system_node->fence_count++;
 }
 
-/* Returns the nodes that run, and whose manager or server has this status. */
 static struct node_set with_component(const struct state *state, enum component_status status) {
     struct node_set found = SET_EMPTY;
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
@@ -110,7 +109,7 @@ static struct node_set with_component(const struct state *state, enum component_
     return set_intersect(found, state_live(state));
 }
 
-/* Applies an event to its own node, which must exist. */
+/* Applies an event to event->node, which must exist. */
 static void on_node(struct state *state, const struct event *event) {
     struct state_node *node = &state->node[event->node];
     struct system_node_state *system_node = &system_state(state)->node[event->node];
@@ -157,7 +156,7 @@ static enum overlap_kind kind_in_election(const struct state *state,
     return are_linked ? OVERLAP_LINKED : OVERLAP_TWO_MAJORITIES;
 }
 
-/* The work knows nothing of links, so an overlap that has just begun gets its kind here. */
+/* struct work has no link state, so new overlaps are classified here. */
 static void fold_work(struct state *state, const struct event *event) {
     struct work *work = &system_state(state)->work;
     const uint32_t known = work->overlap_count;
@@ -175,7 +174,7 @@ static void fold_work(struct state *state, const struct event *event) {
         work->worst.kind = kind_in_election(state, &work->worst);
 }
 
-/* Replaces the part of P that the system's file has stated by what the running nodes need. */
+/* Replaces the adapter's declared failover time with the one derived from the nodes' settings. */
 static void adjust_failover(struct state *state) {
     struct system_state *system = system_state(state);
     struct timers *timers = &state->elect.timers;
@@ -218,13 +217,12 @@ static void fold_system(struct state *state, const struct event *event) {
         on_node(state, event);
 }
 
-/* Divides primaries into sides.  The copies of a service pass nothing on between them. */
+/* Groups the primaries by partition side.  Service instances do not relay between them. */
 static struct sides sides_of(const struct state *state, struct node_set primaries) {
     const struct node_set running = set_intersect(state_running(state), system_state(state)->nodes);
     return leaders_sides(&state->cuts, &state->voters.kinds, running, primaries);
 }
 
-/* Finds the leaders of a store and its failovers, as the state does for those of the run. */
 static void update_store(struct state *state, const struct event *event) {
     struct system_state *system = system_state(state);
     struct node_set leaders = SET_EMPTY;
@@ -254,13 +252,13 @@ static void fold_service(struct state *state, const struct event *event) {
     if (event->kind != EVENT_READY)
         return;
 
-    /* What the store did while it started does not count. */
+    /* Discard the store's history during startup. */
     system->store = (struct availability){ .since_us = event->t_us };
     failovers_init(&system->store.failovers, system->writes.has_many_leaders);
     update_store(state, event);
 }
 
-/* Tells the jobs of the faults, and the record of the writes which leaders can have taken them. */
+/* Passes faults to the jobs, and the current leaders to the writes. */
 static void on_leaders_changed(struct state *state, const struct event *event) {
     struct system_state *system = system_state(state);
     if (system->has_store)
@@ -277,7 +275,7 @@ static void on_leaders_changed(struct state *state, const struct event *event) {
                            state_are_partitioned(state, leaders, system->nodes));
 }
 
-/* ---- questions ---- */
+/* ---- queries ---- */
 
 int64_t state_deadline_us(const struct state *state) {
     enum { FAILOVERS = 4, MARGIN_S = 30 };
@@ -314,7 +312,7 @@ struct node_set state_nodes_with_action(const struct state *state) {
 }
 
 bool state_exit_is_expected(const struct state *state, const struct event *event) {
-    /* A server that was told to end has no error; see Server.run() of the adapters. */
+    /* A server that was asked to stop reports no error; see Server.run() of the adapters. */
     return set_has(state->partly_down, event->node) ||
            (set_has(state_nodes_with_action(state), event->node) && event->custom_text[0] == '\0');
 }
@@ -326,7 +324,7 @@ struct outage state_write_outage(const struct state *state, int64_t from_us, int
                             NODE_NONE, "no write succeeded" };
 }
 
-/* Clients know better than a node that says that it leads. */
+/* Client writes are better evidence of a split brain than leadership claims. */
 static void measure_writes(const struct state *state, int64_t now_us, struct availability *out) {
     if (!system_state(state)->has_clients)
         return;
@@ -340,7 +338,7 @@ static struct outage work_outage(const struct work *work, struct work_gap gap) {
                             work->is_election ? "no node worked" : "no copy worked" };
 }
 
-/* Replaces what the roles say by what the work shows. */
+/* Replaces the role-based metrics with work-based ones. */
 static void measure_work(const struct state *state, int64_t now_us, struct availability *out) {
     const struct work *work = &system_state(state)->work;
     const struct work_metrics metrics = work_metrics(work, now_us);
@@ -354,7 +352,7 @@ static void measure_work(const struct state *state, int64_t now_us, struct avail
     out->last_split_brain_from_us = metrics.latest.from_us;
     out->last_split_brain_until_us = metrics.latest.until_us;
 
-    /* A gap that may yet turn out to be a usual one is still the last worker's time. */
+    /* A gap that may still turn out to be normal is attributed to the last worker. */
     out->serving = metrics.is_down ? SET_EMPTY : work_all_workers(work, now_us);
     if (!metrics.is_down && set_is_empty(out->serving) && out->failovers.leader != NODE_NONE)
         out->serving = set_of(out->failovers.leader);
@@ -393,7 +391,8 @@ static bool is_in_effect(const struct state *state, const struct command *comman
     return true;
 }
 
-/* Do rules lie between the leader and a majority, or the outside client? */
+/* Returns true if firewall rules separate the leader from a majority or from the external
+ * client. */
 static bool is_behind_firewall(const struct state *state, uint8_t leader) {
     struct node_set unfiltered = SET_EMPTY;
     for (uint8_t node = 0; node < state->elect.nodes; node++) {

@@ -1,4 +1,4 @@
-/* Tells a new holder with a wrong token from an old one whose work is late. */
+/* Distinguishes a new holder with a wrong token from an old holder whose work is late. */
 #include "systems/subject/trace/tokens.h"
 
 #include <inttypes.h>
@@ -11,10 +11,9 @@
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/work.h"
 
-/* A copy that works alone for so much longer than the idle time has taken over. */
+/* An instance has taken over once it works alone for this much longer than the idle time. */
 #define TAKEOVER_US US_PER_S
 
-/* Makes a copy's token the latest clash of its kind. */
 static void record_conflict(struct token_conflict *latest, const struct tokens *self,
                             uint8_t number, uint8_t node, int64_t t_us) {
     const struct token_lock *lock = &self->lock[number];
@@ -36,7 +35,7 @@ static void record_wrong(struct tokens *self, uint8_t number, uint8_t node, int6
     instance->is_wrong = true;
 }
 
-/* The copy is at work at t_us, with the token of its last line. */
+/* Records that the instance works at t_us with the token of its last line. */
 static void on_work(struct tokens *self, const struct work *work, uint8_t number, uint8_t node,
                     int64_t t_us) {
     struct token_lock *lock = &self->lock[number];
@@ -51,13 +50,13 @@ static void on_work(struct tokens *self, const struct work *work, uint8_t number
         record_conflict(&self->late, self, number, node, t_us);
     instance->is_late = true;
 
-    /* Jobs run side by side, so one that outlasts the others takes nothing over. */
+    /* Jobs run in parallel, so one that outlasts the others is no takeover. */
     if (instance->has_returned && !(work->uses_begin_end && work->groups.has_job) &&
         t_us - lock->alone_since_us > work_idle_us(work, number) + TAKEOVER_US)
         record_wrong(self, number, node, t_us);
 }
 
-/* Can the copy have got this token at a time when it was the highest? */
+/* Returns true if the instance can have received `token` while it was the highest. */
 static bool can_be_late(const struct token_lock *lock, uint8_t node, uint64_t token,
                         bool is_same_process) {
     const struct token_instance *instance = &lock->instance[node];
@@ -72,7 +71,8 @@ static bool can_be_late(const struct token_lock *lock, uint8_t node, uint64_t to
     return token > instance->lower_bound && token < lock->highest;
 }
 
-/* Does a copy that no fault has held up end its late work, and begin anew with the same token? */
+/* Returns true if, without any fault, an instance ends its late work and begins again with the same
+ * token. */
 static bool reuses_old_token(const struct token_instance *instance, const struct work *work,
                              uint8_t node, uint64_t token) {
     return work->uses_begin_end && work->fault_us == 0 && instance->is_late &&
@@ -94,14 +94,15 @@ static void set_highest(struct token_lock *lock, uint8_t node, uint64_t token, i
                                                     .has_token = true };
 }
 
-/* Has the copy given the lock up after since_us, so that it holds it anew if it works at t_us? */
+/* Returns true if the instance released the lock after since_us, so that work at t_us implies a new
+ * acquisition. */
 static bool has_reacquired(const struct work *work, uint8_t lock, uint8_t node, int64_t since_us,
                            int64_t t_us) {
     const struct work_instance *instance = &work->instance[node];
     if (instance->started_us > since_us && instance->started_us <= t_us)
         return true;
 
-    /* A line of --ends may be about a job or another lock, and a last batch may follow it. */
+    /* An --ends line may refer to a job or another lock, and a final batch may follow it. */
     const bool ends_releases_lock =
         work->lock_count == 1 && !work->groups.has_job && !work_has_breaks(work, lock);
     return ends_releases_lock && instance->ended_us > since_us &&
@@ -109,7 +110,7 @@ static bool has_reacquired(const struct work *work, uint8_t lock, uint8_t node, 
             t_us - instance->ended_us > work_idle_us(work, lock) + TAKEOVER_US);
 }
 
-/* A holder may get its own number again, but not from a store that has forgotten it. */
+/* A holder may get the same token again, but not after the store was wiped. */
 static void repeat_highest(struct tokens *self, const struct work *work, uint8_t number,
                            int64_t t_us) {
     struct token_lock *lock = &self->lock[number];
@@ -170,7 +171,7 @@ static void on_line(struct tokens *self, const struct work *work, const struct e
                  time_min(system_event(event)->printed_us, event->t_us));
 }
 
-/* With --begins, a copy works without further lines. */
+/* With --begins, an instance keeps working without printing further lines. */
 static void update_open_work(struct tokens *self, const struct work *work, uint8_t number,
                              int64_t t_us) {
     const struct node_set workers = work_workers(work, number, t_us);
@@ -194,7 +195,7 @@ void tokens_event(struct tokens *self, const struct work *work, const struct eve
     }
 }
 
-/* ---- words ---- */
+/* ---- formatting ---- */
 
 void token_conflict_describe(const struct token_conflict *self, struct text *out) {
     text_addf(out, "token %" PRIu64 " after %s had used token %" PRIu64, self->token,

@@ -1,13 +1,14 @@
-/* Measures the work of a service's copies from the lines that they print.
+/* Measures the work of a service's instances from the lines that they print.
  *
- * A line is only an instant, so whatever is measured is known in hindsight.  A copy has worked all
- * through a gap between two of its lines if that is no longer than the lock's idle time.  Two
- * copies overlap if one prints within such a gap of the other, which shows with the line that ends
- * the gap.  So a handover is no overlap however quick it is, and a copy that is blocked does not
- * work however firmly it believes that it holds the lock.
+ * A line marks only an instant, so all measurements are made after the fact.  An instance counts as
+ * working throughout a gap between two of its lines if the gap is within the lock's idle time.  Two
+ * instances overlap if one prints during such a gap of the other; this is detected at the line that
+ * ends the gap.  So even a very quick handover is no overlap, and a blocked instance does not count
+ * as working even if it believes that it holds the lock.
  *
- * A fault can slow copies down beyond the idle time.  They still overlap if their lines interleave
- * while each keeps a steady pace of its own. */
+ * A fault can slow instances down beyond the idle time.  They still overlap if their lines
+ * interleave while each keeps a steady pace.
+ */
 #include "systems/subject/trace/work.h"
 
 #include <string.h>
@@ -24,15 +25,14 @@
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/writes.h"
 
-/* The idle time is twice the longest usual gap and this much: 0.6 s for ten lines a second. */
+/* The idle time is twice the longest normal gap plus this margin: 0.6 s at ten lines per second. */
 #define IDLE_MARGIN_US (400 * US_PER_MS)
 #define LEARN_MIN_US (2 * US_PER_S)
 #define FIRST_JOBS_US                                                                              \
-    (15 * US_PER_S) /* so long, what looked like a lock may turn out to be a job */
+    (15 * US_PER_S) /* until then, apparently continuous work may turn out to be jobs */
 enum {
     LEARN_GAPS = 2,
-    SIMILAR_GAP_FACTOR =
-        3, /* two gaps are a rhythm if neither is more than so many times the other */
+    SIMILAR_GAP_FACTOR = 3, /* maximum ratio between two gaps of a steady pace */
 };
 
 void work_init(struct work *self, const struct trace_header *header) {
@@ -53,7 +53,7 @@ void work_init(struct work *self, const struct trace_header *header) {
     }
 }
 
-/* ---- the rhythm ---- */
+/* ---- cadence ---- */
 
 uint8_t work_find_lock(const struct work *self, const char *name) {
     uint8_t lock = 0;
@@ -75,12 +75,12 @@ int64_t work_idle_us(const struct work *self, uint8_t lock) {
     return idle_us(self, &self->lock[lock]);
 }
 
-/* With --begins, these are the copies that count as working now. */
+/* With --begins, returns the instances that currently count as working. */
 static struct node_set active_instances(const struct work *self, const struct work_lock *lock) {
     return set_intersect(lock->open, self->running);
 }
 
-/* With --begins, these are the copies that overlap now, or none. */
+/* With --begins, returns the instances that currently overlap. */
 static struct node_set overlapping_instances(const struct work *self,
                                              const struct work_lock *lock) {
     const struct node_set working = active_instances(self, lock);
@@ -96,8 +96,8 @@ static bool is_cadence_configured(const struct work *self) {
     return self->configured_idle_us > 0 || self->every_us > 0;
 }
 
-/* A job begins or ends at t_us.  The gap after a short job is as long as the time from one
- * beginning to the next, however long the first jobs happen to be. */
+/* Updates the normal gap when a job begins or ends at t_us.  Uses the time since the last start,
+ * because the gap after a short job can be that long. */
 static void learn_period(const struct work *self, struct work_lock *lock, int64_t t_us) {
     const bool is_early = lock->begins <= LEARN_GAPS && t_us - lock->first_us <= FIRST_JOBS_US;
     if (is_cadence_configured(self) || lock->begins == 0 ||
@@ -109,7 +109,8 @@ static void learn_period(const struct work *self, struct work_lock *lock, int64_
         lock->usual_gap_us = time_max(lock->usual_gap_us, t_us - lock->begun_us);
 }
 
-/* A service may print in bursts, so a silence that is longer than any before has to end first. */
+/* A service may print in bursts, so wait for the end of any gap that is longer than all earlier
+ * ones. */
 static bool is_cadence_known(const struct work *self, const struct work_lock *lock,
                              int64_t now_us) {
     const int64_t seen_us = now_us - lock->first_us;
@@ -138,7 +139,7 @@ bool work_cadence_is_known(const struct work *self, int64_t now_us) {
 
 /* ---- downtime ---- */
 
-/* Returns the downtime that there is if nobody works until until_us; its length may be 0. */
+/* Returns the downtime that results if no instance works until until_us.  Its length may be 0. */
 static struct work_gap gap_until(const struct work *self, const struct work_lock *lock,
                                  int64_t until_us) {
     const int64_t from_us = time_max(lock->last_us, self->ready_us);
@@ -157,14 +158,14 @@ static void count_gap(struct work_lock *lock, struct work_gap gap) {
         lock->longest = gap;
 }
 
-/* Somebody works at t_us, and nobody has since lock->last_us. */
+/* Ends the gap since lock->last_us with work at t_us. */
 static void end_gap(const struct work *self, struct work_lock *lock, int64_t t_us) {
     count_gap(lock, gap_until(self, lock, t_us));
     if (!lock->is_learned && t_us > lock->first_us) {
         lock->gaps++;
         if (!is_cadence_configured(self))
             lock->usual_gap_us = time_max(lock->usual_gap_us, t_us - lock->last_us);
-        /* A lock that shows up only later has to be learnt on the way. */
+        /* A lock that first appears after startup is learned during the run. */
         lock->is_learned = self->ready_us != TIME_NEVER && is_cadence_known(self, lock, t_us);
     }
 
@@ -181,7 +182,6 @@ static void update_worst(struct work_overlap *worst, const struct work_overlap *
         *worst = *overlap;
 }
 
-/* Begins an overlap of two copies at from_us. */
 static void begin_overlap(struct work *self, struct work_lock *lock, uint8_t one, uint8_t other,
                           int64_t from_us) {
     const bool one_is_old = lock->interval[one].held_since_us < lock->interval[other].held_since_us;
@@ -200,7 +200,7 @@ static void begin_overlap(struct work *self, struct work_lock *lock, uint8_t one
     overlap_sum_next(&lock->sum);
 }
 
-/* Lets the latest overlap last until until_us, and counts the time from from_us on. */
+/* Extends the latest overlap to until_us, counting only the time after from_us. */
 static void extend_overlap(const struct work *self, struct work_lock *lock, int64_t from_us,
                            int64_t until_us) {
     struct work_overlap *overlap = &lock->overlap;
@@ -211,8 +211,8 @@ static void extend_overlap(const struct work *self, struct work_lock *lock, int6
     overlap_sum_extend(&lock->sum, overlap->length_us, overlap->until_us, self->fault_us);
 }
 
-/* Returns how long after the latest overlap its old holder works again at from_us, while `steady`
- * has worked all along and nothing has interrupted either.  Otherwise returns 0. */
+/* Returns the time from the end of the latest overlap to from_us, when `late` works again.  Returns
+ * 0 unless `steady` worked throughout and neither was interrupted. */
 static int64_t slow_gap_us(const struct work *self, const struct work_lock *lock, uint8_t steady,
                            uint8_t late, int64_t from_us) {
     const struct work_overlap *overlap = &lock->overlap;
@@ -226,7 +226,8 @@ static int64_t slow_gap_us(const struct work *self, const struct work_lock *lock
     return interrupted_us > overlap->until_us ? 0 : from_us - overlap->until_us;
 }
 
-/* Notes that `late` has worked from from_us to until_us, within a gap of the copy `steady`. */
+/* Records that `late` worked from from_us to until_us, during a gap between two lines of
+ * `steady`. */
 static void add_overlap(struct work *self, struct work_lock *lock, uint8_t steady, uint8_t late,
                         int64_t from_us, int64_t until_us) {
     struct work_overlap *overlap = &lock->overlap;
@@ -237,7 +238,7 @@ static void add_overlap(struct work *self, struct work_lock *lock, uint8_t stead
         overlap->nodes = set_with(set_with(overlap->nodes, steady), late);
     } else if (gap_us > 0 && gap_us <= SIMILAR_GAP_FACTOR * before_us &&
                before_us <= SIMILAR_GAP_FACTOR * gap_us) {
-        /* It keeps coming back, so it has been at work in the gap before this one, too. */
+        /* The gaps are regular, so the previous gap also counts as work. */
         const int64_t earlier_us = overlap->is_slow ? 0 : before_us;
         overlap->from_us -= earlier_us;
         overlap->length_us += earlier_us;
@@ -254,9 +255,9 @@ static void add_overlap(struct work *self, struct work_lock *lock, uint8_t stead
     update_worst(&self->worst, overlap);
 }
 
-/* ---- pieces of work ---- */
+/* ---- --works ---- */
 
-/* Can the copy's latest stretch go on with a line at t_us? */
+/* Returns true if a line at t_us would extend the instance's latest interval. */
 static bool continues_interval(const struct work *self, const struct work_lock *lock, uint8_t node,
                                int64_t t_us) {
     const struct work_interval *interval = &lock->interval[node];
@@ -284,7 +285,6 @@ static void begin_interval(const struct work *self, struct work_lock *lock, uint
     interval->is_closed = false;
 }
 
-/* Updates the pace of a copy with its line at t_us. */
 static void track_pace(const struct work *self, struct work_lock *lock, uint8_t node,
                        int64_t t_us) {
     struct work_interval *interval = &lock->interval[node];
@@ -305,14 +305,15 @@ static void track_pace(const struct work *self, struct work_lock *lock, uint8_t 
     interval->gap_us = (uint32_t)gap_us;
 }
 
-/* Has the copy kept a pace that is slower than the idle time for at least two gaps? */
+/* Returns true if the instance has kept a pace slower than the idle time for at least two gaps. */
 static bool has_slow_pace(const struct work *self, const struct work_lock *lock, uint8_t node) {
     const struct work_interval *interval = &lock->interval[node];
     return interval->gap_us > idle_us(self, lock) &&
            interval->last_us - interval->paced_since_us > interval->gap_us;
 }
 
-/* Counts the overlaps of a slow copy, which has just printed a line, with other slow ones. */
+/* Counts the overlaps between a slow instance that has just printed a line and other slow
+ * instances. */
 static void add_slow_overlaps(struct work *self, struct work_lock *lock, uint8_t node) {
     const bool is_alternating =
         work_is_scheduled(self) || (!self->is_election && lock->handovers > 0);
@@ -362,9 +363,9 @@ static void on_work_line(struct work *self, struct work_lock *lock, uint8_t node
     end_gap(self, lock, t_us);
 }
 
-/* ---- beliefs ---- */
+/* ---- --begins and --ends ---- */
 
-/* Sums up the time until t_us, in which the same copies have believed that they may work. */
+/* Accumulates the time up to t_us, during which the set of working instances was constant. */
 static void accumulate_time(const struct work *self, struct work_lock *lock, int64_t t_us) {
     const struct node_set working = active_instances(self, lock);
     const int64_t before_us = lock->summed_until_us;
@@ -378,7 +379,7 @@ static void accumulate_time(const struct work *self, struct work_lock *lock, int
         extend_overlap(self, lock, lock->overlap.until_us, lock->summed_until_us);
 }
 
-/* A copy that did not count as working does so from now on, beside `others`. */
+/* Marks an instance as working.  `others` are already working. */
 static void start_working(const struct work *self, struct work_lock *lock, uint8_t node,
                           struct node_set others, bool after_pause) {
     lock->interval[node].first_us = lock->summed_until_us;
@@ -387,7 +388,8 @@ static void start_working(const struct work *self, struct work_lock *lock, uint8
         end_gap(self, lock, lock->summed_until_us);
 }
 
-/* Notes if the copy has just come to overlap with others.  `before` are the rivals until now. */
+/* Begins or widens an overlap if `node` now overlaps with others.  `before` are the instances that
+ * overlapped until now. */
 static void track_overlap(struct work *self, struct work_lock *lock, uint8_t node,
                           struct node_set before) {
     const struct node_set now = overlapping_instances(self, lock);
@@ -400,7 +402,7 @@ static void track_overlap(struct work *self, struct work_lock *lock, uint8_t nod
     update_worst(&self->worst, &lock->overlap);
 }
 
-/* Brings a lock up to t_us, before the copies that work change. */
+/* Advances a lock to t_us.  Call before the set of working instances changes. */
 static void advance(struct work *self, struct work_lock *lock, int64_t t_us) {
     accumulate_time(self, lock, t_us);
     update_worst(&self->worst, &lock->overlap);
@@ -435,8 +437,8 @@ static void on_begin(struct work *self, struct work_lock *lock, const struct eve
 
 /* ---- the first election ---- */
 
-/* Nodes may all begin as leaders, and then fall silent until one is elected.  That silence is no
- * usual gap, so the line at t_us that ends it begins the rhythm anew. */
+/* All nodes may start as leaders and then stop until one is elected.  That is not a normal gap, so
+ * the line at t_us that ends it restarts the learning of the cadence. */
 static void skip_first_election(struct work *self, struct work_lock *lock, int64_t t_us) {
     int workers = 0;
     for (uint8_t i = 0; i < NODES_MAX; i++)
@@ -453,7 +455,7 @@ static void skip_first_election(struct work *self, struct work_lock *lock, int64
     lock->usual_gap_us = self->every_us;
 }
 
-/* Overlaps that the first election has ended are part of the start. */
+/* Discards the overlaps that the first election ended, which are part of startup. */
 static void reset_overlaps(struct work *self) {
     self->overlap_count = 0;
     self->worst = (struct work_overlap){ .number = 0 };
@@ -466,7 +468,7 @@ static void reset_overlaps(struct work *self) {
 
 /* ---- events ---- */
 
-/* The copy no longer takes the lock for its own. */
+/* Records that the instance no longer considers itself the holder. */
 static void release_lock(struct work *self, struct work_lock *lock, uint8_t node, int64_t t_us) {
     advance(self, lock, t_us);
     open_jobs_abort(&self->open_jobs, (uint8_t)(lock - self->lock), node, t_us);
@@ -474,7 +476,7 @@ static void release_lock(struct work *self, struct work_lock *lock, uint8_t node
     lock->interval[node].is_closed = true;
 }
 
-/* Returns the lock of a line, which may be a new one, or NULL if there are too many. */
+/* Returns the lock with this name, adding it if necessary, or NULL if there are too many. */
 static struct work_lock *lock_of(struct work *self, const char *name, int64_t t_us) {
     const uint8_t number = work_find_lock(self, name);
     if (number == WORK_LOCKS_MAX)
@@ -495,7 +497,7 @@ static struct work_lock *lock_of(struct work *self, const char *name, int64_t t_
     return lock;
 }
 
-/* A line that names no lock ends the work under all. */
+/* A line that names no lock ends the work under all locks. */
 static void on_end(struct work *self, const char *name, uint8_t node, int64_t t_us) {
     for (struct work_lock *lock = self->lock; lock < self->lock + self->lock_count; lock++) {
         if (name[0] == '\0' || text_equal(lock->name, name))
@@ -503,7 +505,7 @@ static void on_end(struct work *self, const char *name, uint8_t node, int64_t t_
     }
 }
 
-/* A line of --ends finishes the job that it names, and without one breaks off all. */
+/* An --ends line finishes the job that it names.  Without a job, it aborts all jobs. */
 static void on_end_line(struct work *self, const struct event *event, int64_t t_us) {
     const uint8_t node = event->node, number = work_find_lock(self, event->custom_name);
     const char *job = work_line(event)->job;
@@ -558,7 +560,6 @@ static void on_line(struct work *self, const struct event *event) {
         on_work_line(self, lock, event->node, time_max(t_us, lock->last_us));
 }
 
-/* The store owes the copy no answer from t_us on. */
 static void end_wait(struct work_instance *instance, int64_t t_us) {
     if (instance->store_wait_since_us != TIME_NEVER &&
         t_us - instance->store_wait_since_us > instance->longest_store_wait.length_us)
@@ -590,7 +591,7 @@ static void on_resume(struct work *self, uint8_t node, int64_t t_us) {
 }
 
 static void on_stop(struct work *self, uint8_t node, int64_t t_us) {
-    /* Its last lines may still be on their way, and belong to the stretch that they end. */
+    /* With --works, leave the interval open, because its last lines may still arrive. */
     if (self->uses_begin_end)
         on_end(self, "", node, t_us);
     end_wait(&self->instance[node], t_us);
@@ -658,7 +659,7 @@ void work_event(struct work *self, const struct event *event) {
     }
 }
 
-/* ---- questions ---- */
+/* ---- queries ---- */
 
 struct node_set work_workers(const struct work *self, uint8_t number, int64_t now_us) {
     const struct work_lock *lock = &self->lock[number];
@@ -759,7 +760,6 @@ bool work_needs_fencing(const struct work *self, const struct work_overlap *over
     return overlap->after_pause && !self->groups.has_token && !may_be_two_jobs;
 }
 
-/* Adds a lock that has been summed up to the cost of all. */
 static void add_metrics(struct work_metrics *metrics, const struct work_lock *lock, bool is_down) {
     metrics->downtime_us = time_max(metrics->downtime_us, lock->downtime_us);
     metrics->split_us = time_max(metrics->split_us, lock->split_us);
@@ -770,7 +770,7 @@ static void add_metrics(struct work_metrics *metrics, const struct work_lock *lo
     if (lock->longest.length_us > metrics->longest.length_us)
         metrics->longest = lock->longest;
 
-    /* Of outages that go on the oldest counts, and otherwise the one that has ended last. */
+    /* Prefer the oldest ongoing outage, or else the one that ended last. */
     const struct work_gap *gap = &lock->last, *other = &metrics->last;
     if (is_down ? !metrics->is_down || gap->from_us < other->from_us
                 : !metrics->is_down &&
@@ -779,7 +779,7 @@ static void add_metrics(struct work_metrics *metrics, const struct work_lock *lo
     metrics->is_down |= is_down;
 }
 
-/* Sums a lock up to now_us, and adds it to the cost. */
+/* Advances a copy of a lock to now_us, and merges it into the metrics. */
 static void add_lock_until(const struct work *self, uint8_t number, int64_t now_us,
                            struct work_metrics *metrics) {
     struct work_lock lock = self->lock[number];
@@ -810,14 +810,14 @@ struct work_metrics work_metrics_of_lock(const struct work *self, uint8_t lock, 
     return metrics;
 }
 
-/* ---- words ---- */
+/* ---- formatting ---- */
 
 void work_add_lock(const char *name, struct text *out) {
     if (name[0] != '\0')
         text_addf(out, " under the lock `%s`", name);
 }
 
-/* Names first the node that the links show to be wrong, if they show one. */
+/* Names the node in the minority first, if there is one. */
 static void describe_election_overlap(const struct work_overlap *self, const char *length,
                                       struct text *out) {
     const char *old = node_name(self->old_holder), *new_holder = node_name(self->new_holder);
@@ -857,7 +857,7 @@ void work_overlap_describe(const struct work_overlap *self, const char *lock, bo
         return;
     }
 
-    /* It is not known which of three has worked for how long. */
+    /* With three or more instances, the individual durations are unknown. */
     if (set_count(self->nodes) > 2) {
         text_addf(out, "two or more of %s %s for %s", short_names(self->nodes).data,
                   uses_begin_end ? "believed at once that they held the lock" : "worked at once",

@@ -1,4 +1,4 @@
-/* Measures a service by its work, which state_availability() has already taken in. */
+/* Builds the summary of a service.  state_availability() already reflects the work. */
 #include "systems/subject/trace/work_summary.h"
 
 #include "core/base/node.h"
@@ -13,8 +13,8 @@
 #include "systems/subject/trace/work.h"
 #include "systems/subject/trace/client_summary.h"
 
-/* Copies of a service may take turns.  That is no failover, and nobody is missed between two jobs.
- */
+/* Instances may alternate between jobs.  Such a handover is no failover, and the time between two
+ * jobs is no outage. */
 static void ignore_handovers(struct summary *self, const struct availability *availability,
                              bool is_scheduled) {
     const struct failovers *failovers = &availability->failovers;
@@ -60,7 +60,7 @@ static void measure(struct summary *self, const struct state *state, int64_t now
     summary_set_availability(self, &now);
     ignore_handovers(self, &now, work_is_scheduled(&system_state(state)->work));
 
-    /* Roles that follow from the work claim nothing: they only lag behind it. */
+    /* Roles derived from work are not leadership claims; they only lag behind the work. */
     if (system_state(state)->has_roles_by_work)
         self->claim_overlap_us = 0;
 }
@@ -69,8 +69,8 @@ static struct node_set split_brain_at(const struct state *state, int64_t now_us)
     return work_split_at(&system_state(state)->work, now_us);
 }
 
-/* A service's intervals are known in hindsight.  Of an outage that goes on, `is_end` takes what
- * there is.  downtime_us and split_brain_us are the times up to which all has been added. */
+/* Adds the intervals that are final by now_us; with is_end, also an ongoing outage.  downtime_us
+ * and split_brain_us in *self mark how far intervals have been added. */
 static void update_intervals(struct summary_intervals *self, const struct state *state,
                              int64_t now_us, bool is_end) {
     const struct work *work = &system_state(state)->work;
@@ -82,7 +82,7 @@ static void update_intervals(struct summary_intervals *self, const struct state 
         self->downtime_us = time_max(self->downtime_us, down->from_us + down->length_us);
     }
 
-    /* A line that matches --ends was printed before its event, and takes some of this back. */
+    /* An --ends line may still arrive with an earlier time and shorten the overlap. */
     if (!is_end && work->uses_begin_end &&
         !set_is_empty(work_split_at(work, now.last_split_brain_until_us)))
         return;

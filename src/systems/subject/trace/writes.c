@@ -1,18 +1,15 @@
-/* The writes of a real system's clients, and what faults cost them.
+/* Computes downtime, split brain and lost writes from the clients' events.
  *
- * Each member has a client that writes all the time.  SYSTEM_EVENT_ACKNOWLEDGED tells that writes
- * were acknowledged; after the clients have read back (SYSTEM_EVENT_READ), SYSTEM_EVENT_LOST tells
- * which of them are missing.  Both are kept as spans: a stretch of time, including its end, in
- * which one node acknowledged writes, or in which those that it acknowledged are lost.  A write is
- * durable if it was acknowledged and is not lost, and a pause is a time of more than WRITES_GAP_US
- * without one.
+ * Each member has a client that writes continuously.  SYSTEM_EVENT_ACKNOWLEDGED reports
+ * acknowledged writes; after a read-back (SYSTEM_EVENT_READ), SYSTEM_EVENT_LOST reports the missing
+ * ones.  Both are stored as spans: closed intervals per node.  A write is durable if it was
+ * acknowledged and not lost.  A gap is more than WRITES_GAP_US without a durable write.
  *
- * SYSTEM_EVENT_SERVED tells the same of each client, whose spans are kept apart from those of the
- * nodes. The pauses that count for a run are those of the outside client, or else of all clients
- * together.
+ * SYSTEM_EVENT_SERVED reports the same per client, in separate spans.  The run's downtime consists
+ * of the external client's gaps, or else the gaps common to all clients.
  *
- * Split brain is the time in which the spans of two leaders overlap.  Slow writes make spans that
- * are mere points, so a pause is bridged if the node cannot have lost the leadership during it.
+ * Split brain is the time in which the spans of two leaders overlap.  Slow writes produce spans of
+ * zero length, so a gap is bridged if the node cannot have lost its leadership during it.
  */
 #include "systems/subject/trace/writes.h"
 
@@ -30,15 +27,15 @@
 #include "systems/subject/trace/commands.h"
 #include "systems/subject/trace/events.h"
 
-enum { ALL_CLIENTS = CLIENTS_MAX }; /* in the place of a client: the spans of the nodes */
+enum { ALL_CLIENTS = CLIENTS_MAX }; /* pseudo-client that selects the per-node spans */
 
-/* Returns the client whose pauses are those of the run, or ALL_CLIENTS. */
+/* Returns the client whose gaps are the run's downtime, or ALL_CLIENTS. */
 static uint8_t reference_client(const struct writes *self) {
     return self->has_external_client ? CLIENT_EXTERNAL : ALL_CLIENTS;
 }
 
-/* Adds the time since the last durable write to the cost if it is long enough to be a pause, and
- * remembers it if it is the longest.  `listener` may be NULL, here and below. */
+/* Counts the time since the last durable write if it is long enough to be a gap.  `listener` may be
+ * NULL, here and below. */
 static void count_gap(struct write_metrics *metrics, const struct interval_listener *listener) {
     const int64_t gap_us = metrics->until_us - metrics->last_durable_us;
     if (gap_us <= WRITES_GAP_US)
@@ -54,8 +51,8 @@ static void count_gap(struct write_metrics *metrics, const struct interval_liste
     metrics->longest_gap_from_us = metrics->last_durable_us;
 }
 
-/* Returns the rivalry that covers t_us, or one without nodes, and lowers *next_us to the next time
- * at which that changes. */
+/* Returns the conflict that covers t_us, or an empty one, and lowers *next_us to the time of the
+ * next change. */
 static const struct write_conflict *conflict_at(const struct writes *self, int64_t t_us,
                                                 int64_t *next_us) {
     static const struct write_conflict none = { .from_us = 0 };
@@ -72,7 +69,7 @@ static const struct write_conflict *conflict_at(const struct writes *self, int64
     return &none;
 }
 
-/* Is it a split brain that these leaders acknowledge writes during this rivalry? */
+/* Returns true if writes acknowledged by `leaders` during this conflict are a split brain. */
 static bool is_split(const struct writes *self, const struct write_conflict *conflict,
                      struct node_set leaders) {
     if (!self->has_many_leaders)
@@ -82,7 +79,7 @@ static bool is_split(const struct writes *self, const struct write_conflict *con
 }
 
 /* Returns the nodes that write as leaders at t_us, and lowers *next_us to the start of the next
- * bridged pause. */
+ * bridged gap. */
 static struct node_set leaders_at(const struct writes *self, const struct write_conflict *conflict,
                                   int64_t t_us, int64_t *next_us) {
     struct node_set leaders = SET_EMPTY;
@@ -98,9 +95,9 @@ static struct node_set leaders_at(const struct writes *self, const struct write_
     return leaders;
 }
 
-/* Advances the cost to until_us.  It walks from one edge of a span to the next, since the same
- * nodes write between two edges.  A pause is counted once it is over, and so is time in which
- * two leaders acknowledged writes.  The listener hears of the run's pauses only. */
+/* Advances the metrics to until_us by sweeping over the span edges; the set of writers is constant
+ * between two edges.  A gap is counted once it ends.  The listener receives only the gaps of the
+ * reference client. */
 static void count_until(const struct writes *self, uint8_t client, int64_t until_us,
                         struct write_metrics *metrics, const struct interval_listener *listener) {
     const bool of_all = client == ALL_CLIENTS;
@@ -114,7 +111,7 @@ static void count_until(const struct writes *self, uint8_t client, int64_t until
         const struct node_set leaders =
             of_all ? leaders_at(self, conflict, metrics->until_us, &next_us) : SET_EMPTY;
 
-        /* Find the spans that cover cost->until_us, and the next edge after it. */
+        /* Find the spans that cover the current time, and the next edge. */
         for (int i = 0; i < span_count; i++) {
             const struct write_span *span = &spans[i];
             const bool begun = span->from_us <= metrics->until_us;
@@ -138,8 +135,8 @@ static void count_until(const struct writes *self, uint8_t client, int64_t until
                 listener->on_interval(listener->context, false, metrics->until_us, next_us);
         }
 
-        /* If some node's writes are not lost, this stretch is durable up to its last
-         * microsecond, and ends any pause before it. */
+        /* If some node's writes are not lost, this interval is durable and ends any gap before
+         * it. */
         if (!set_is_empty(set_minus(writers, lost_writers))) {
             count_gap(metrics, client == reference_client(self) ? listener : NULL);
             metrics->last_durable_us = next_us - 1;
@@ -153,9 +150,8 @@ static int64_t last_write_us(const struct writes *self, uint8_t client) {
     return client == ALL_CLIENTS ? self->last_us : self->client[client].last_us;
 }
 
-/* Returns for how long no write has been acknowledged.  It is 0 before the first write, during
- * the start, and as long as the events of recent writes may still be on their way
- * (WRITES_LAG_US). */
+/* Returns how long no write has been acknowledged.  Returns 0 before the first write, during
+ * startup, and while events of recent writes may still arrive (WRITES_LAG_US). */
 static int64_t stopped_us(const struct writes *self, uint8_t client, int64_t now_us) {
     const int64_t quiet_us = writes_measured_us(self, now_us) - last_write_us(self, client);
     return self->acknowledged > 0 && quiet_us > WRITES_LAG_US && writes_ready(self) ? quiet_us : 0;
@@ -165,9 +161,8 @@ int64_t writes_stopped_us(const struct writes *self, int64_t now_us) {
     return stopped_us(self, reference_client(self), now_us);
 }
 
-/* Returns the pauses, and the time with two leaders, between from_us and until_us.  If from_us
- * reaches back into the spans that are no longer kept, the sums cover the whole run; but a
- * longest pause that ended before from_us is left out. */
+/* Returns the gaps and the split-brain time between from_us and until_us.  If from_us lies within
+ * the evicted spans, the totals cover the whole run. */
 static struct write_metrics compute_client_metrics(const struct writes *self, uint8_t client,
                                                    int64_t from_us, int64_t until_us,
                                                    const struct interval_listener *listener) {
@@ -176,7 +171,7 @@ static struct write_metrics compute_client_metrics(const struct writes *self, ui
         return metrics;
     if (from_us <= self->past.until_us)
         metrics = client == ALL_CLIENTS ? self->past : self->client[client].past;
-    /* Forget a longest pause that was over by from_us. */
+    /* Ignore a longest gap that ended by from_us. */
     if (metrics.longest_gap_from_us + metrics.longest_gap_us <= from_us)
         metrics.longest_gap_us = 0;
 
@@ -188,8 +183,8 @@ static struct write_metrics compute_client_metrics(const struct writes *self, ui
     return metrics;
 }
 
-/* Returns the cost of the run.  Two leaders show in the writes of all clients, whichever of them
- * the pauses are counted for. */
+/* Returns the metrics of the run.  Split brain is always computed from the writes of all
+ * clients. */
 static struct write_metrics compute_metrics(const struct writes *self, int64_t from_us,
                                             int64_t until_us,
                                             const struct interval_listener *listener) {
@@ -231,7 +226,7 @@ void writes_report_past_intervals(const struct writes *self, int64_t until_us,
 }
 
 bool writes_are_checked(const struct writes *self) {
-    /* Clients also read without being asked.  A `read` that is still unanswered outweighs that. */
+    /* Clients also read back on their own, but a pending `read` command takes precedence. */
     const bool is_waiting = self->read_requested_us != TIME_NEVER && !writes_read_back(self);
     return self->checked_us >= self->faulted_us && !is_waiting;
 }
@@ -251,10 +246,8 @@ enum write_outcome writes_outcome(const struct writes *self, uint8_t node, int64
     return outcome;
 }
 
-/* ---- the fold ---- */
+/* ---- events ---- */
 
-/* Returns the span of the writes in a SYSTEM_EVENT_ACKNOWLEDGED, SYSTEM_EVENT_LOST or
- * SYSTEM_EVENT_SERVED. */
 static struct write_span span_of(const struct event *event) {
     const struct system_event *payload = system_event(event);
     const bool lost = system_event_kind(event) == SYSTEM_EVENT_SERVED
@@ -270,7 +263,6 @@ static struct missing_writes missing_writes_of(const struct event *event) {
                                     event->span_until_us };
 }
 
-/* Extends a span so that it also covers `by`. */
 static void widen(struct write_span *self, struct write_span by) {
     if (by.from_us < self->from_us)
         self->from_us = by.from_us;
@@ -278,17 +270,15 @@ static void widen(struct write_span *self, struct write_span by) {
         self->until_us = by.until_us;
 }
 
-/* Adds the costs up to until_us to the past ones, so that spans before then are not needed. */
+/* Adds the metrics up to until_us to the past totals, so that earlier spans can be evicted. */
 static void sum_up_past(struct writes *self, int64_t until_us) {
     count_until(self, ALL_CLIENTS, until_us, &self->past, NULL);
     for (uint8_t client = 0; client < CLIENTS_MAX; client++)
         count_until(self, client, until_us, &self->client[client].past, NULL);
 }
 
-/* Adds a span to one of the two arrays, which has *count spans and space for `capacity`.
- * Acknowledged writes that follow a span of the same node without a pause extend it.  If the array
- * is full, the span that ends first is replaced, after the cost up to its end has been added to
- * self->past. */
+/* Adds a span to `spans`, or extends an adjacent span of acknowledged writes of the same node.  If
+ * the array is full, evicts the span that ends first after adding it to self->past. */
 static void add_span(struct writes *self, struct write_span *spans, int *count, int capacity,
                      struct write_span added) {
     struct write_span *oldest = spans;
@@ -323,11 +313,12 @@ static int64_t last_change_us(const struct writes *self) {
     return time_max(changed_us, last->until_us == TIME_NEVER ? last->from_us : last->until_us);
 }
 
-/* Returns bridged_us for a new span.  It reaches back to the node's previous write, unless a change
- * lies in between: then this may be a failback, or an answer that a fault has delayed.
+/* Returns bridged_us for a new span.  The bridge reaches back to the node's previous write, unless
+ * the cluster changed in between: the new span could then be a failback or a delayed reply.
  *
  * A node that does not claim to lead needs two earlier spans.  Roles are polled, so its first span
- * may be the end of one term, and its second the start of the next. */
+ * may be the end of one term, and its second the start of the next.
+ */
 static uint32_t bridge_us(const struct writes *self, const struct write_span *added) {
     int64_t last_us = TIME_PAST, second_last_us = TIME_PAST;
     for (const struct write_span *span = self->span; span < self->span + self->span_count; span++) {
@@ -343,7 +334,6 @@ static uint32_t bridge_us(const struct writes *self, const struct write_span *ad
     return (uint32_t)time_min(added->from_us - from_us, UINT32_MAX);
 }
 
-/* Folds a SYSTEM_EVENT_SERVED. */
 static void add_served(struct writes *self, const struct event *event) {
     const struct write_span span = span_of(event);
     struct client_writes *client = &self->client[span.node];
@@ -369,7 +359,6 @@ void writes_event(struct writes *self, const struct event *event) {
             self->client[client].past = self->past;
     }
 
-    /* An answer tells up to which time the writes have been checked. */
     if (kind == SYSTEM_EVENT_READ)
         self->checked_us = payload->checked_until_us;
     if (event->kind == EVENT_COMMAND && system_command_kind(&event->command) == SYSTEM_COMMAND_READ)
@@ -414,7 +403,7 @@ void writes_event(struct writes *self, const struct event *event) {
     }
 }
 
-/* A listener that keeps the last unbroken stretch with two leaders in a struct write_conflict. */
+/* A listener that stores the last contiguous split-brain interval in a struct write_conflict. */
 static void record_last_overlap(void *context, bool is_gap, int64_t from_us, int64_t until_us) {
     struct write_conflict *last = context;
     if (is_gap)
@@ -440,7 +429,8 @@ bool writes_show_two_leaders(const struct writes *self, const struct event *even
     return leaders_are_several(out->nodes);
 }
 
-/* Are several nodes of the rivalry still acknowledging writes at t_us, each at its own rate? */
+/* Returns true if several nodes of the conflict still acknowledge writes at t_us, each at its own
+ * rate. */
 static bool are_leaders_writing(const struct writes *self, const struct write_conflict *conflict,
                                 int64_t t_us) {
     struct node_set writers = SET_EMPTY;
@@ -455,7 +445,7 @@ static bool are_leaders_writing(const struct writes *self, const struct write_co
 }
 
 static void add_conflict(struct writes *self, struct write_conflict added) {
-    if (self->conflict_count == WRITE_CONFLICTS_MAX) { /* of the oldest only the cost is kept */
+    if (self->conflict_count == WRITE_CONFLICTS_MAX) { /* evict the oldest */
         sum_up_past(self, self->conflict[0].until_us);
         self->conflict_count--;
         memmove(self->conflict, self->conflict + 1,
@@ -475,9 +465,9 @@ void writes_set_leaders(struct writes *self, int64_t t_us, struct node_set claim
                         bool are_partitioned) {
     set_claimants(self, t_us, claimants);
 
-    /* A rivalry begins only while a partition separates the claimants, because a stale leader that
-     * reaches the real one may pass its client's writes on.  It outlasts the partition if they were
-     * both acknowledging writes. */
+    /* A conflict begins only while a partition separates the claimants, because a stale leader that
+     * reaches the real one may forward its client's writes.  The conflict outlasts the partition if
+     * both were acknowledging writes. */
     struct write_conflict *last =
         &self->conflict[self->conflict_count > 0 ? self->conflict_count - 1 : 0];
     if (last->until_us == TIME_NEVER) {
@@ -511,7 +501,7 @@ void writes_set_primaries(struct writes *self, int64_t t_us, struct node_set pri
         add_conflict(self, (struct write_conflict){ from_us, TIME_NEVER, primaries, sides });
 }
 
-/* ---- words ---- */
+/* ---- formatting ---- */
 
 struct short_text client_name(uint8_t client) {
     return client == CLIENT_EXTERNAL ? short_format("the outside client")
@@ -526,8 +516,8 @@ void writes_describe_times(int64_t from_us, int64_t until_us, struct text *out) 
         text_addf(out, " from %s to %s", from.data, to.data);
 }
 
-/* Writes where and when: " to A from 16.0 s to 51.2 s".  It says "through A" if A was only the
- * client's node, and not known as the leader. */
+/* Appends " to A from 16.0 s to 51.2 s".  Uses "through A" if A was only the client's node and not
+ * known to be the leader. */
 static void describe_span(struct write_span span, struct text *out) {
     if (span.node == CLIENT_EXTERNAL)
         text_addf(out, " by %s", client_name(span.node).data);
@@ -547,7 +537,7 @@ void writes_describe_missing(uint8_t node, const struct missing_writes *missing,
     writes_describe_times(missing->from_us, missing->until_us, out);
 }
 
-/* Writes where and when each node took the writes that are lost. */
+/* Appends the node and the time range of each node's lost writes. */
 static void describe_lost_spans(const struct writes *self, struct text *out) {
     const char *separator = ", written";
     for (uint8_t i = 0; i < CLIENTS_MAX; i++) {

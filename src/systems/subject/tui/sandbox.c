@@ -1,4 +1,4 @@
-/* The glyphs of events, the menu of faults, their undoing, and `:exec`. */
+/* Event glyphs, the fault menu, undoing faults, and `:exec`. */
 #include "systems/subject/tui/sandbox.h"
 
 #include <stdlib.h>
@@ -40,7 +40,7 @@ const struct glyph sandbox_glyphs[SYSTEM_EVENT_NONE] = {
 
 /* ---- faults ---- */
 
-/* Offers the actions of a real system's file.  `resign` is a statement of its own. */
+/* Offers the adapter's actions.  `resign` has its own statement. */
 static void offer_actions(const struct fault_menu *menu) {
     const struct action_names actions = action_names(system_setup(&menu->view->header)->actions);
     const struct system_state *system = system_state(menu->view->state);
@@ -89,17 +89,18 @@ bool sandbox_undo(const struct command *fault, struct command *out) {
 
 /* ---- :exec ---- */
 
-/* The job is a struct process, or NULL. */
+/* `job` is a struct process, or NULL. */
 static void close_exec(void *job) {
     struct process *process = job;
     if (process == NULL)
         return;
 
-    /* The pid is also the id of its group, and is gone once the process is closed. */
+    /* Save the pid, which is also the process group id, before process_close() clears it. */
     const pid_t group = process->pid;
     process_close(process);
 
-    /* The shell is our orphan now.  Its node cannot end before it is waited for. */
+    /* The shell has been reparented to this process.  Its node cannot exit until the shell is
+     * reaped. */
     while (group != 0 && process_wait(-group, NULL, PROCESS_EXIT_TIMEOUT_S * NS_PER_S) > 0)
         continue;
     free(process);
@@ -109,14 +110,14 @@ static void close_exec(void *job) {
 static void *start_exec(uint8_t node, const char *command, struct err_info *info) {
     struct text line = text_local(PROGRAM_COMMAND_BYTES);
 
-    /* --run names this process, whose member it is. */
+    /* --run selects the cluster of this process. */
     text_addf(&line, "exec </dev/null >&2 /proc/%ld/exe exec %s --run %ld -- sh -c ",
               (long)getpid(), node_name(node), (long)getpid());
 
-    /* The outer shell stays in our process group.  What leaves that group loses its pipe with it,
-     * and cannot fill the disk.  The command, which is $0, writes through `cat` to the log.  A
-     * pipeline has the status of its last part, so the command's own goes round the pipe on
-     * descriptor 3, and becomes the argument of `exit`. */
+    /* The outer shell stays in our process group.  A process that leaves the group loses its pipe
+     * when the group ends, so it cannot fill the disk.  The command ($0) writes to the log through
+     * `cat`.  A pipeline has the status of its last command, so the real status bypasses the pipe
+     * on descriptor 3 and becomes the argument of `exit`. */
     text_add_posix_quoted(&line,
                           "exit $({ { sh -c \"$0\" 2>&1 3>&-; echo $? >&3; } | cat >&2; } 3>&1)");
     text_add_char(&line, ' ');
@@ -132,7 +133,7 @@ static void *start_exec(uint8_t node, const char *command, struct err_info *info
     return NULL;
 }
 
-/* While the command runs, this also keeps its log from growing without bound. */
+/* Returns the exit status, or -1 while the command runs.  Also bounds the size of its log. */
 static int poll_exec(void *job) {
     struct process *process = job;
     process_reap(process);

@@ -1,4 +1,4 @@
-/* What the dashboard has for both a real system and a service, whose nodes run in sandboxes. */
+/* Dashboard hooks shared by real systems and services, whose nodes run in sandboxes. */
 #pragma once
 
 #include <stdbool.h>

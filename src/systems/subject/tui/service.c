@@ -1,5 +1,4 @@
-/* What the dashboard shows of a service: who works, the panels of its copies and its store, and a
- * bar of each copy's work. */
+/* Draws the headline, status line, panels and work bars of a service. */
 #include "systems/subject/tui/service.h"
 
 #include "core/base/node.h"
@@ -60,7 +59,7 @@ static void describe_title(const struct trace_header *header, int cols, struct r
 
 /* ---- the headline and the status line ---- */
 
-/* Returns for how long no copy has worked under this lock, or under any if it is NULL. */
+/* Returns how long no instance has worked under `vacant`, or under any lock if that is NULL. */
 static int64_t vacant_for_us(const struct view *view, int64_t now_us,
                              const struct work_lock *vacant) {
     const struct work *work = &system_state(view->state)->work;
@@ -106,7 +105,6 @@ static enum style add_headline(const struct view *view, int64_t now_us, struct t
     return style;
 }
 
-/* Adds who works, how the store is, and whether work or belief is shown. */
 static void add_status(const struct view *view, int64_t now_us, struct strip *strip) {
     const struct state *state = view->state;
     const struct node_set workers = service_workers(state, now_us);
@@ -149,7 +147,7 @@ static void add_status(const struct view *view, int64_t now_us, struct strip *st
 
 /* ---- the panels ---- */
 
-/* Adds `text` as a line, or `brief` if only that fits.  An empty text takes no row. */
+/* Adds `text` as a line, or `brief` if `text` does not fit.  Skips an empty text. */
 static void add_line_or_brief(struct panel *panel, enum style style, const char *text,
                               const char *brief) {
     if (text[0] != '\0')
@@ -160,7 +158,8 @@ static void add_line(struct panel *panel, enum style style, const char *text) {
     add_line_or_brief(panel, style, text, text);
 }
 
-/* Adds a line of work, or its end: lines tend to begin alike, with a time stamp or a level. */
+/* Adds a work line, truncated at the start, because lines tend to begin with a timestamp or log
+ * level. */
 static void add_line_tail(struct panel *panel, enum style style, const char *line) {
     const char *end = line;
     while (*end != '\0' && (text_is_continuation(*end) || text_columns(end) >= panel->cols))
@@ -168,7 +167,6 @@ static void add_line_tail(struct panel *panel, enum style style, const char *lin
     add_line_or_brief(panel, style, line, text_temp("…%s", end));
 }
 
-/* Adds what is wrong with a node itself, be it a copy or one of the store. */
 static void add_fault(struct panel *panel) {
     const uint8_t node = panel->node;
     const struct state_node *status = panel->state;
@@ -188,7 +186,7 @@ static void add_fault(struct panel *panel) {
             text_temp("clock %s", short_offset(panel->view->state->clock_offset_us[node]).data));
 }
 
-/* Adds with which of these nodes a running node has no working link. */
+/* Lists the nodes of `among` that this running node cannot reach. */
 static void add_unreached(struct panel *panel, struct node_set among) {
     const uint8_t node = panel->node;
     const struct node_set unreachable =
@@ -199,7 +197,7 @@ static void add_unreached(struct panel *panel, struct node_set among) {
                           text_temp("✂ %s", short_letters(unreachable).data));
 }
 
-/* Adds those of the store's own numbers that are above zero, the worst first. */
+/* Adds the store's nonzero metrics, the most severe first. */
 static void add_store_metrics(struct panel *panel) {
     struct summary store;
     (void)summary_of_store(panel->view->state, panel->now_us, &store);
@@ -229,7 +227,7 @@ static void add_store(struct panel *panel) {
         add_store_metrics(panel);
 }
 
-/* Adds for how long a running copy has waited for the store, or that it cannot reach it. */
+/* Adds how long a running instance has waited for the store, or that the store is unreachable. */
 static void add_wait(struct panel *panel) {
     const uint8_t node = panel->node;
     const int64_t wait_since_us =
@@ -294,7 +292,7 @@ static void add_panel_lines(struct panel *panel) {
 
 /* ---- the bars ---- */
 
-/* Returns how much time a bar shows: enough for some lines of a service that seldom prints one. */
+/* Returns the time range of a bar: enough for several lines even if the service rarely prints. */
 static int64_t bar_span_us(const struct work *work) {
     enum { IDLE_TIMES = 5, MULTIPLE_MAX = 2880 };
     int64_t idle_us = 0;
@@ -341,15 +339,16 @@ void service_describe_bars(const struct view *view, struct bars *out) {
 
 /* ---- the keys ---- */
 
-/* Can a copy of a service begin to work if nothing is repaired?  It needs a store that runs. */
+/* Returns true if an instance can begin to work without a repair, which requires a running
+ * store. */
 static bool can_work_resume(const struct state *state) {
     const struct node_set store = state_store(state), running = state_running(state);
     return !state_is_ready(state) || (!set_is_empty(set_minus(running, store)) &&
                                       !set_is_empty(set_intersect(running, store)));
 }
 
-/* The leader is a copy that works.  A partition cuts off that one, or else the selected copy, or
- * the first.  Nothing goes with it, least of all the store. */
+/* The leader is a working instance.  A partition isolates only that instance, or else the selected
+ * or first instance, and never includes the store. */
 static struct key_targets choose_key_targets(const struct state *state, int64_t now_us,
                                              uint8_t selected) {
     const struct node_set instances = state_instances(state);
@@ -368,7 +367,8 @@ static struct key_targets choose_key_targets(const struct state *state, int64_t 
     };
 }
 
-/* Does a running copy reach a store that serves?  Otherwise a service may work on or not. */
+/* Returns true if a running instance reaches a healthy store.  Otherwise the service need not
+ * work. */
 static bool must_work(const struct state *state) {
     const struct node_set running = set_intersect(state_instances(state), state_running(state));
     bool can_work = false;

@@ -1,4 +1,4 @@
-/* What the dashboard shows of a service. */
+/* The dashboard hooks of a service. */
 #pragma once
 
 #include "core/describe/view.h"
@@ -7,5 +7,5 @@
 
 extern const struct subject_tui service_tui;
 
-/* A bar of each node's work, which one's own system has, too. */
+/* Describes a bar of work for each node.  Also used for custom systems. */
 void service_describe_bars(const struct view *view, struct bars *out);

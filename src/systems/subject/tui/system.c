@@ -1,4 +1,4 @@
-/* What the dashboard shows of a real system, such as Redis: its clients' writes, and its name. */
+/* Draws the headline, status line, write bars and title of a real system, such as Redis. */
 #include "systems/subject/tui/system.h"
 
 #include <string.h>
@@ -29,7 +29,7 @@
 #include "tui/pages/panel_format.h"
 #include "tui/subject_tui.h"
 
-/* That no write is acknowledged comes before who leads, unless several do. */
+/* A write outage takes precedence over the leader, unless there are conflicting leaders. */
 static enum style add_headline(const struct view *view, int64_t now_us, struct text *out) {
     const int64_t stopped_us = writes_stopped_us(&system_state(view->state)->writes, now_us);
     if (stopped_us > 0 && !state_availability(view->state, now_us).has_conflict)
@@ -62,7 +62,6 @@ static void add_app_status(const struct app_evidence *evidence, struct strip *st
         strip_add(strip, 17, STYLE_BAD, "app: %.40s", evidence->error);
 }
 
-/* Adds the counts of writes and stale reads, and for how long no write was acknowledged. */
 static void add_status(const struct view *view, int64_t now_us, struct strip *strip) {
     const struct system_state *system = system_state(view->state);
     /* The hint matters most while the user waits for a failover. */
@@ -80,8 +79,8 @@ static void add_status(const struct view *view, int64_t now_us, struct strip *st
         strip_add(strip, 17, STYLE_BAD, "write outage for %s",
                   panel_format_outage(stopped_us).data);
 
-    /* Lost writes outrank the verdict (13 or 15); a count without losses gives way to a violation.
-     */
+    /* Lost writes outrank the verdict (priority 13 or 15); a count without losses ranks below a
+     * violation. */
     const struct bar_count count = count_writes(system->writes.acknowledged, system->writes.lost);
     strip_add(strip, system->writes.lost > 0 ? 16 : 14, count.style, "%s", count.text);
 
@@ -95,7 +94,7 @@ static void add_status(const struct view *view, int64_t now_us, struct strip *st
         strip_add(strip, 15, STYLE_BAD, "%s stale read%s", short_count(stale).data, plural(stale));
 }
 
-/* ---- the bars of writes ---- */
+/* ---- write bars ---- */
 
 enum { CELL_DURABLE, CELL_LOST, CELL_NONE, CELL_UNKNOWN, CELL_UNSERVED };
 
@@ -198,14 +197,14 @@ static void describe_title(const struct trace_header *header, int cols, struct r
     if (out->product[0] == '\0')
         return;
 
-    /* Of the command of a shipped system, only the options are left to tell. */
+    /* For a built-in system, show only the options of the command. */
     if (system_find(out->command) != NULL) {
         out->command += strcspn(out->command, " ");
         out->command += strspn(out->command, " ");
     }
 
-    /* Try a copy of the header with an ever shorter name, until the text is not cut off and fits
-     * between margins of one column. */
+    /* Shorten the system's name until the title is not truncated and fits with a margin of one
+     * column. */
     struct trace_header shortened = *header;
     for (size_t bytes = strlen(out->product) + 1; bytes > 1; bytes--) {
         struct text name = text_init(out->name, sizeof out->name);

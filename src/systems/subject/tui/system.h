@@ -1,4 +1,4 @@
-/* What the dashboard shows of a real system. */
+/* The dashboard hooks of a real system. */
 #pragma once
 
 #include "tui/subject_tui.h"
