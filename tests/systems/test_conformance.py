@@ -129,6 +129,7 @@ TABLE = {
 STAYS_DOWN = """#!/usr/bin/env python3
 import signal
 
+from ringleader import main
 from ringleader.node import WAS_READY
 from {adapter.__module__} import {adapter.__name__}
 
@@ -142,7 +143,7 @@ class StaysDown({adapter.__name__}):
         return super().start()
 
 
-StaysDown.main()
+main(StaysDown)
 """
 
 # These systems survive a crash of the service only if they are configured to check it.

@@ -11,7 +11,7 @@ REDIS_CONF = "tests/data/configs/redis.conf"
 SENTINEL_CONF = "tests/data/configs/sentinel.conf"
 
 LOCKED_OUT = """#!/usr/bin/env python3
-from ringleader import action
+from ringleader import action, main
 from ringleader.systems.redis import Redis
 
 
@@ -24,7 +24,7 @@ class LockedOut(Redis):
         return self.order().client_kill_filter(_type="master")
 
 
-LockedOut.main()
+main(LockedOut)
 """
 
 

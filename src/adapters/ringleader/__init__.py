@@ -10,6 +10,7 @@ from ringleader.errors import Failed, Refused, UsageError
 from ringleader.library import Library
 from ringleader.options import Option
 from ringleader.system import Cost, Remedies, Role, System, action
+from ringleader.verbs import main
 
 __all__ = [
     "Client",
@@ -23,4 +24,5 @@ __all__ = [
     "System",
     "UsageError",
     "action",
+    "main",
 ]

@@ -5,7 +5,7 @@ import importlib.util
 import inspect
 import sys
 
-from ringleader import System
+from ringleader import System, main
 
 
 def find(name: str) -> type[System]:
@@ -22,4 +22,4 @@ def find(name: str) -> type[System]:
 if __name__ == "__main__":
     if len(sys.argv) < 3:
         sys.exit(__doc__)
-    find(sys.argv[1]).main(sys.argv[2:])
+    main(find(sys.argv[1]), sys.argv[2:])

@@ -1,7 +1,5 @@
 """What is made from the class of a system: its head for ringleader, its help, and a subclass."""
 
-from __future__ import annotations
-
 import dataclasses
 import inspect
 import math
@@ -9,14 +7,11 @@ import re
 import sys
 import textwrap
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from typing import TYPE_CHECKING
 
-from ringleader.formats import haproxy
+from ringleader import haproxy
 from ringleader.library import Library
 from ringleader.node import LETTERS
-
-if TYPE_CHECKING:
-    from ringleader.system import System
+from ringleader.system import System
 
 _WIDTH = 100
 _MOST_PORTS = 16  # in the line `# ports:`
@@ -34,7 +29,7 @@ _PROXY_ADVICE = (
 _SUBCLASS = '''#!/usr/bin/env python3
 """ringleader survey -- ./THIS-FILE"""
 
-from ringleader import action
+from ringleader import action, main
 from ringleader.node import NODE
 from {module} import {name}
 
@@ -54,7 +49,7 @@ class My{name}({name}):
 
 
 if __name__ == "__main__":
-    My{name}.main()
+    main(My{name})
 '''
 
 

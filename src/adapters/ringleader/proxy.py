@@ -9,10 +9,10 @@ from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
+from ringleader import haproxy
 from ringleader.config import ConfigFile
 from ringleader.errors import UsageError, attempt, wait_until
-from ringleader.formats import haproxy
-from ringleader.formats.haproxy import HaproxyConfig, Line
+from ringleader.haproxy import HaproxyConfig, Line
 from ringleader.membership import began_as, begin_as
 from ringleader.node import (
     LETTERS,

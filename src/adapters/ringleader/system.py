@@ -1,18 +1,16 @@
 """The base class of all systems."""
 
 import inspect
-import sys
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any, NoReturn, TypeVar
+from typing import Any, TypeVar
 
-from ringleader import verbs
+from ringleader import haproxy
 from ringleader.assignment import Assignment, FileKind
 from ringleader.client import Client
 from ringleader.config import ConfigFile, Reason, read_files, secrets_in
 from ringleader.errors import Refused, UsageError, wait_until
-from ringleader.formats import haproxy
 from ringleader.library import Library
 from ringleader.node import NODE
 from ringleader.options import Option, parse_words
@@ -350,9 +348,3 @@ class System(ABC):
     def defines(cls, method: str) -> bool:
         """Tells whether a subclass has replaced this method of System."""
         return getattr(cls, method) is not getattr(System, method)
-
-    @classmethod
-    def main(cls, arguments: Sequence[str] | None = None) -> NoReturn:
-        """Carries out the verb that the command line names, and exits."""
-        verb, *words = arguments or sys.argv[1:] or ["help"]
-        sys.exit(verbs.run(cls, verb, words))

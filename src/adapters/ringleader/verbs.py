@@ -1,7 +1,5 @@
 """Speaks to ringleader for a System: each verb's lines on stdin and stdout, and its exit status."""
 
-from __future__ import annotations
-
 import io
 import os
 import re
@@ -9,7 +7,7 @@ import subprocess
 import sys
 import time
 from collections.abc import Callable, Iterable, Sequence
-from typing import TYPE_CHECKING, NoReturn
+from typing import NoReturn
 
 from ringleader import description
 from ringleader.client import Client
@@ -18,9 +16,7 @@ from ringleader.errors import Failed, Refused, UsageError, attempt, failures, re
 from ringleader.node import KIND, NODE, SPARE, WAS_READY, Mark, log
 from ringleader.options import parse_words
 from ringleader.process import exit_report
-
-if TYPE_CHECKING:
-    from ringleader.system import System
+from ringleader.system import System
 
 EXIT_FAILURE = 1
 EXIT_USAGE = 2
@@ -231,3 +227,9 @@ def run(kind: type[System], verb: str, words: Sequence[str]) -> int:
     except failures() as error:
         log(reason_of(error))
         return EXIT_FAILURE
+
+
+def main(kind: type[System], arguments: Sequence[str] | None = None) -> NoReturn:
+    """Runs the verb on the command line for a System subclass, and exits."""
+    verb, *words = arguments or sys.argv[1:] or ["help"]
+    sys.exit(run(kind, verb, words))

@@ -5,7 +5,7 @@ import socket
 import subprocess
 from pathlib import Path
 
-from ringleader import Role, System, action
+from ringleader import Role, System, action, main
 from ringleader.errors import attempt
 from ringleader.node import NODE, PEERS, WAS_READY, fence
 
@@ -61,4 +61,4 @@ class Duel(System):
         return str([attempt(lambda: fence(*request)) for request in requests])
 
 
-Duel.main()
+main(Duel)

@@ -4,7 +4,7 @@
 import fcntl
 import threading
 
-from ringleader import Role, System
+from ringleader import Role, System, main
 from ringleader.node import RUN_DIR, SHARED_DIR, Mark
 from ringleader.process import Server, output
 
@@ -48,4 +48,4 @@ class Releases(System):
         return Role("leader" if LEADS else "follower")
 
 
-Releases.main()
+main(Releases)

@@ -11,7 +11,7 @@ from pathlib import PurePath
 from ringleader.assignment import FileKind, Include, Member
 from ringleader.config import ConfigFile, Reason, Rules
 from ringleader.node import IP, PEERS, address_of
-from ringleader.shared.address import INTERFACE, PREFIX_BITS, SERVICE_CHECK, virtual_address
+from ringleader.virtual_ip import INTERFACE, PREFIX_BITS, SERVICE_CHECK, virtual_address
 
 CHECK = f'"{SERVICE_CHECK}"'
 DEEPEST_BLOCK = 10

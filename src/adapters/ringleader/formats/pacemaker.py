@@ -10,7 +10,7 @@ from ringleader.assignment import FileKind
 from ringleader.config import ConfigFile, Reason, Rules, seconds, secrets_in
 from ringleader.node import SHORT
 from ringleader.options import picked
-from ringleader.shared.address import INTERFACE, PREFIX_BITS, virtual_address
+from ringleader.virtual_ip import INTERFACE, PREFIX_BITS, virtual_address
 
 SCHEMAS = Path("/usr/share/pacemaker")
 FENCE_AGENT = "fence_ringleader"

@@ -6,12 +6,14 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from pathlib import Path, PurePath
 from typing import Any
 
-from ringleader import Failed, UsageError
+from ringleader import Failed, Library, UsageError
 from ringleader.assignment import FileKind, Include
 from ringleader.config import ConfigFile, Reason, Rules, Tree, own_host
 from ringleader.errors import attempt
 from ringleader.node import write_lines
 from ringleader.programs import find_chosen
+
+psycopg2 = Library("psycopg2", errors=("Error",))
 
 HBA_LINES = ("local all all trust", "host all all all trust", "host replication all all trust")
 

@@ -5,8 +5,14 @@ from collections.abc import Mapping, Sequence
 
 from ringleader.assignment import FileKind
 from ringleader.config import ConfigFile, Reason, Rules, Tree, own_host
-from ringleader.formats.postgres import are_mostly, includes, kept_with_parts, names_in, settings_in
-from ringleader.shared.postgres import psycopg2
+from ringleader.formats.postgres import (
+    are_mostly,
+    includes,
+    kept_with_parts,
+    names_in,
+    psycopg2,
+    settings_in,
+)
 
 RULES = Rules(
     replaced={

@@ -16,7 +16,7 @@ from ringleader import Client, Failed, Library, Option, Refused, Remedies, Role,
 from ringleader.client import PrimaryClient
 from ringleader.config import Reason
 from ringleader.errors import attempt
-from ringleader.formats.postgres import HBA_FILE, HBA_LINES, program, write_settings
+from ringleader.formats.postgres import HBA_FILE, HBA_LINES, program, psycopg2, write_settings
 from ringleader.network import Link
 from ringleader.node import (
     MEMBERS,
@@ -32,8 +32,6 @@ from ringleader.node import (
 from ringleader.options import picked
 from ringleader.process import Server, not_root, output, raise_refusal
 from ringleader.proxy import port_of, proxies
-
-psycopg2 = Library("psycopg2", errors=("Error",))
 
 PORT = 5432
 DATA = NODE_DIR / "data"

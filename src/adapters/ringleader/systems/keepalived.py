@@ -12,7 +12,7 @@ import time
 from collections.abc import Mapping, Sequence
 from functools import cached_property
 
-from ringleader import Cost, Failed, Remedies, Role, UsageError
+from ringleader import Cost, Failed, Remedies, Role, UsageError, virtual_ip
 from ringleader.assignment import Member
 from ringleader.config import ConfigFile, Reason, seconds
 from ringleader.errors import wait_until
@@ -39,9 +39,9 @@ from ringleader.node import (
 )
 from ringleader.options import picked
 from ringleader.process import Server, has_exited, output, run_manager, server_pid
-from ringleader.shared import address
-from ringleader.shared.address import MovingAddress, has_address
-from ringleader.shared.address_service import ADDRESS
+from ringleader.shared.virtual_ip_system import APP_BLOCKED, APP_OLD_PRIMARY, MovingAddress
+from ringleader.virtual_ip import has_address
+from ringleader.virtual_ip_service import ADDRESS
 
 VRRP, VRRP_GROUP = 112, "224.0.0.18"
 ROUTER_ID_AT = 21  # the second byte after the IP header
@@ -63,7 +63,7 @@ REFUSAL = r"\d{4}: (.+)\n(?:.*Stopp.*\n)*.*exited with permanent error"
 
 DEFAULT_FILE = f"""
 vrrp_script service_runs {{
-    script "{address.SERVICE_CHECK}"
+    script "{virtual_ip.SERVICE_CHECK}"
     interval 1
     fall 2
 }}
@@ -98,7 +98,7 @@ class Adverts:
         self._sender, self._heard_s = "", 0.0
         self._socket = socket.socket(type=socket.SOCK_RAW, proto=VRRP)
 
-        interface = socket.if_nametoindex(address.INTERFACE)
+        interface = socket.if_nametoindex(virtual_ip.INTERFACE)
         group = struct.pack("4s4xi", socket.inet_aton(VRRP_GROUP), interface)
         self._socket.setsockopt(socket.IPPROTO_IP, socket.IP_ADD_MEMBERSHIP, group)
 
@@ -150,8 +150,8 @@ class Keepalived(MovingAddress):
     cost = Cost(millicores=50, memory_mib=60, disk_mib=1)
     remedies = Remedies(
         downtime="for a quicker failover, see `advert_int`",
-        app_blocked=address.APP_BLOCKED,
-        app_old_primary=address.APP_OLD_PRIMARY,
+        app_blocked=APP_BLOCKED,
+        app_old_primary=APP_OLD_PRIMARY,
     )
 
     def __init__(self, words: Sequence[str] = ()) -> None:
@@ -271,7 +271,7 @@ class Keepalived(MovingAddress):
         if self.overrides:
             self._test_command_line()
 
-        address.start_service()
+        virtual_ip.start_service()
         if NUMBER > 1:  # or it may be master for a moment
             wait_until(lambda: FIRST_RUNS, timeout_s=3)
         return Server(FOREGROUND, refusal=REFUSAL).run()
@@ -298,7 +298,7 @@ class Keepalived(MovingAddress):
             return None
         if IN_FAULT:
             return Role("fault")
-        return Role("follower", leader=master) if address.service_runs() else Role("no-service")
+        return Role("follower", leader=master) if virtual_ip.service_runs() else Role("no-service")
 
     def _reported_names(self) -> list[str]:
         """The priorities of our own file only put the nodes in order."""

@@ -12,7 +12,7 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from xml.etree import ElementTree
 
-from ringleader import Cost, Failed, Refused, Remedies, Role, UsageError, action
+from ringleader import Cost, Failed, Refused, Remedies, Role, UsageError, action, virtual_ip
 from ringleader.config import ConfigFile, seconds
 from ringleader.errors import attempt, wait_until
 from ringleader.formats import corosync as corosync_conf
@@ -49,9 +49,9 @@ from ringleader.process import (
     start_again,
     write_launcher,
 )
-from ringleader.shared import address
-from ringleader.shared.address import MovingAddress, has_address
+from ringleader.shared.virtual_ip_system import APP_BLOCKED, APP_OLD_PRIMARY, MovingAddress
 from ringleader.systems import _pacemaker_fence as fence_agent
+from ringleader.virtual_ip import has_address
 
 WITNESSES = [node for node in NODES if node not in MEMBERS]
 COROSYNC_FILE = NODE_DIR / "corosync.conf"
@@ -65,10 +65,10 @@ OCF_AGENTS = Path("/usr/lib/ocf/resource.d")
 SERVICE_AGENT = f"""#!/bin/sh
 {OCF_AGENTS}/pacemaker/"${{0##*/}}" "$@"
 status=$?
-{address.SERVICE_CHECK} || case $1 in
+{virtual_ip.SERVICE_CHECK} || case $1 in
 start)
-    setsid -f {shlex.join(address.SERVICE)} >/dev/null 2>&1
-    until {address.SERVICE_CHECK}; do sleep 0.1; done ;;
+    setsid -f {shlex.join(virtual_ip.SERVICE)} >/dev/null 2>&1
+    until {virtual_ip.SERVICE_CHECK}; do sleep 0.1; done ;;
 monitor)
     [ $status = 7 ] || status=1 ;;
 esac
@@ -254,8 +254,8 @@ class Pacemaker(MovingAddress):
     remedies = Remedies(
         split_brain="use fencing, with `stonith-enabled` [stonith-enabled!=true|yes|on|1]",
         downtime="for a quicker failover, see `totem.token`",
-        app_blocked=address.APP_BLOCKED,
-        app_old_primary=address.APP_OLD_PRIMARY,
+        app_blocked=APP_BLOCKED,
+        app_old_primary=APP_OLD_PRIMARY,
     )
 
     def __init__(self, words: Sequence[str] = ()) -> None:
@@ -441,7 +441,7 @@ class Pacemaker(MovingAddress):
         mount_folders()
         install_agents()
         self._write_files()
-        address.start_service()
+        virtual_ip.start_service()
 
         # A machine that was back before the others had missed it would be told of its own fencing.
         if WAS_READY and self.fences:

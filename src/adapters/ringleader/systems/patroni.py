@@ -33,6 +33,7 @@ from ringleader.formats.postgres import (
     is_on,
     kept_server_settings,
     program,
+    psycopg2,
 )
 from ringleader.membership import (
     become_spare,
@@ -71,7 +72,6 @@ from ringleader.shared.postgres import (
     PostgresCluster,
     check_parameters,
     psql_command,
-    psycopg2,
     remove_stale_lock,
 )
 

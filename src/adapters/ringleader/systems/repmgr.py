@@ -22,6 +22,7 @@ from ringleader.formats.postgres import (
     kept_server_settings,
     libraries_in,
     program,
+    psycopg2,
     write_settings,
 )
 from ringleader.formats.repmgr import MANAGER_FILE, kept_settings, with_parsed_conninfo
@@ -48,7 +49,6 @@ from ringleader.shared.postgres import (
     PostgresCluster,
     Session,
     create_login,
-    psycopg2,
     release_of,
     unprivileged,
 )
