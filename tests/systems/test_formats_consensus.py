@@ -5,7 +5,7 @@ import os
 import pytest
 from configs import DATA, assignment, configured, head_values
 from ringleader import UsageError
-from ringleader.config import without_values
+from ringleader.settings import without_values
 from ringleader.formats.nats import with_setting_name
 from ringleader.verbs import is_overridden
 

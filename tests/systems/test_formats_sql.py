@@ -8,7 +8,7 @@ from ringleader import Failed, UsageError, programs
 from ringleader.config import ConfigFile
 from ringleader.formats import patroni, postgres, repmgr
 from ringleader.formats.mysql import option_file
-from ringleader.process import raise_refusal
+from ringleader.server import raise_refusal
 from ringleader.shared import mysql
 from ringleader.shared.postgres import REFUSAL
 

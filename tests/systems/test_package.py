@@ -14,8 +14,9 @@ from unittest import mock
 
 from configs import DATA, SHIPPED, configured
 from lib import ADAPTERS
-from ringleader import Failed, Refused, UsageError, description, verbs
-from ringleader.config import secrets_in, seconds
+from ringleader import Failed, Refused, UsageError, description, usage, verbs
+from ringleader.config import secrets_in
+from ringleader.settings import seconds
 from ringleader.network import Link
 from ringleader.options import parse_words
 from ringleader.shared.http import HttpError, ask_http
@@ -39,8 +40,8 @@ class AllSystems(unittest.TestCase):
     def test_each_has_help_and_a_subclass(self):
         self.assertEqual(len(SHIPPED), 20)
         for kind in SHIPPED.values():
-            self.assertIn("Options", description.help_text(kind()))
-            exec(description.subclass(kind()), {"__name__": "mine"})
+            self.assertIn("Options", usage.help_text(kind()))
+            exec(usage.subclass(kind()), {"__name__": "mine"})
 
     def test_a_file_for_another_system_gives_no_traceback(self):
         texts = {path.name: path.read_text() for path in DATA.glob("configs/*")}

@@ -18,8 +18,7 @@ from typing import Any
 from ringleader.errors import UsageError
 from ringleader.library import Library
 from ringleader.node import LETTERS
-
-Tree = dict[str, Any]  # nested settings, as from YAML
+from ringleader.settings import Tree
 
 yaml = Library("yaml", title="PyYAML")
 
@@ -38,7 +37,6 @@ _PLACEHOLDER = re.compile(
     r"^[^#;\n]*?(\{\{[-\s.$]*(?!Get[A-Z])\w.*\}\}|\{%.*%\}|<%.*%>)", re.MULTILINE
 )
 _COMMON_HOST = re.compile(r"(^|//)(\*|0\.0\.0\.0|localhost|127\.0\.0\.1|\[?::[1*]?]?)?(:\d+)?/?$")
-_SECONDS = {"us": 1e-6, "ms": 1e-3, "s": 1, "sec": 1, "m": 60, "min": 60, "h": 3600, "d": 86400}
 
 
 class Reason(Enum):
@@ -218,50 +216,3 @@ def own_host(address: object) -> str:
 def own_name(name: object) -> str:
     """Returns a node's name or ID, unless a variable in it gives each machine another."""
     return "" if name is None or re.search("[$%]", str(name)) else str(name)
-
-
-def flattened(settings: Mapping[str, Any], prefix: str = "") -> Tree:
-    """Returns nested settings by names with dots."""
-    result: Tree = {}
-    for key, value in settings.items():
-        name = f"{prefix}{key}"
-        result |= flattened(value, f"{name}.") if isinstance(value, Mapping) else {name: value}
-    return result
-
-
-def without_values(message: str, settings: Mapping[str, Any]) -> str:
-    """Returns a server's message with the names of these settings in place of their values, where
-    these stand in quotes, in brackets, after a colon or an equals sign, or at the end."""
-    names: dict[str, list[str]] = {}
-    for name, value in flattened(settings).items():
-        if str(value):
-            names.setdefault(str(value), []).append(name)
-    if not names:
-        return message
-
-    def replacement(match: re.Match[str]) -> str:
-        return f"<value of {' or '.join(names[match[match.lastindex or 0]])}>"
-
-    values = "|".join(map(re.escape, sorted(names, key=len, reverse=True)))
-    enclosed = rf"""(?<=["'\[])({values})(?:ms)?(?=\\?["'\]])"""
-    bare = rf"(?:(?<=: )|(?<==))({values})(?![\w.])|(?<= )({values})$"
-    return re.sub(f"{enclosed}|{bare}", replacement, message)
-
-
-def merged(*trees: Mapping[str, Any]) -> Tree:
-    """Returns all these nested settings in one. A later value wins."""
-    result: Tree = {}
-    for tree in trees:
-        for key, value in tree.items():
-            if isinstance(value, Mapping):
-                earlier = result.get(key)
-                value = merged(earlier if isinstance(earlier, Mapping) else {}, value)
-            result[key] = value
-    return result
-
-
-def seconds(value: object, unit_s: float = 1) -> float:
-    """Returns a duration such as 1500ms or 1m30s in seconds. A bare number counts in `unit_s`.
-    Anything else is 0: it is left to the server to refuse it."""
-    parts = re.findall(r"(\d+(?:\.\d+)?)\s*([a-z]*)", str(value).lower())
-    return sum(float(count) * (_SECONDS.get(unit, 0) if unit else unit_s) for count, unit in parts)

@@ -5,15 +5,13 @@ import inspect
 import math
 import re
 import sys
-import textwrap
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator
 
 from ringleader import haproxy
 from ringleader.library import Library
 from ringleader.node import LETTERS
 from ringleader.system import System
 
-_WIDTH = 100
 _MOST_PORTS = 16  # in the line `# ports:`
 _LONGEST_FAILOVER_S = 3600
 _UPGRADE_ACTIONS = ("upgrade", "downgrade")
@@ -26,34 +24,8 @@ _PROXY_ADVICE = (
     "(--set kinds=D=proxy)."
 )
 
-_SUBCLASS = '''#!/usr/bin/env python3
-"""ringleader survey -- ./THIS-FILE"""
 
-from ringleader import action, main
-from ringleader.node import NODE
-from {module} import {name}
-
-
-class My{name}({name}):
-    """Any attribute or method of {name} can be replaced here."""
-
-    title = "My {title}"
-
-    # Settings and options, as on the command line. A whole file is given with --config.
-    settings = {{}}
-
-    @action
-    def greet(self) -> str:
-        """A scenario runs this on a node with `call greet A`."""
-        return f"{{NODE}} runs {{self.version()}}"
-
-
-if __name__ == "__main__":
-    main(My{name})
-'''
-
-
-def _target_of(action: Callable[..., str]) -> str:
+def target_of(action: Callable[..., str]) -> str:
     """Returns "required", "optional" or "none"."""
     target = inspect.signature(action).parameters.get("target")
     if target is None:
@@ -90,7 +62,7 @@ def _quote(value: str) -> str:
     return re.sub(r"[\\ ]|\{(?!(host|hosts(:\d+)?|shared)\})", r"\\\g<0>", value)
 
 
-def _kinds(system: System) -> list[str]:
+def node_kinds(system: System) -> list[str]:
     return [*system.kinds, "proxy"] if system.proxy else list(system.kinds)
 
 
@@ -147,13 +119,13 @@ def _ports(system: System) -> str:
     return " ".join(f"{port}={name}" for port, name in ports.items())
 
 
-def _file_kinds(system: System, has_proxy: bool) -> list[str]:
+def file_kinds(system: System, has_proxy: bool) -> list[str]:
     return [kind.name for kind in system.config_kinds] + [haproxy.NAME] * has_proxy
 
 
 def _cluster_lines(system: System) -> dict[str, object]:
     targets = {
-        name: _target_of(action)
+        name: target_of(action)
         for name, action in system.actions().items()
         if system.upgrade_to or name not in _UPGRADE_ACTIONS
     }
@@ -162,15 +134,13 @@ def _cluster_lines(system: System) -> dict[str, object]:
         "system": system.title,
         "interpreter": sys.executable,
         "install": system.install,
-        "config": " ".join(
-            _file_kinds(system, bool(system.user_proxy) and not system.config_files)
-        ),
+        "config": " ".join(file_kinds(system, bool(system.user_proxy) and not system.config_files)),
         "check-options": True,
         "settings": True,
         "nodes": system.nodes,
         "minimum-nodes": system.minimum_nodes,
         "store-nodes": system.store_nodes,
-        "kinds": " ".join([*_kinds(system), *_listed_kinds(system)]),
+        "kinds": " ".join([*node_kinds(system), *_listed_kinds(system)]),
         "voters": " ".join(system.voters),
         "leaders": system.has_many_leaders and "many",
         "quorum": system.quorum_kind,
@@ -237,52 +207,3 @@ def head(system: System) -> str:
         if value
     )
     return "\n".join(dict.fromkeys(lines))
-
-
-def _table(heading: str, rows: Mapping[str, str]) -> str:
-    width = min(max(map(len, rows)) + 6, 32)
-    lines = (
-        textwrap.fill(
-            " ".join(text.split()) or "-",
-            _WIDTH,
-            initial_indent=f"    {name}  ".ljust(width),
-            subsequent_indent=" " * width,
-            break_on_hyphens=False,
-        )
-        for name, text in rows.items()
-    )
-    return "\n".join([heading, *lines])
-
-
-def help_text(system: System) -> str:
-    driver = system.driver if isinstance(system.driver, str) else system.driver.title
-    facts = {
-        "install": system.install,
-        "--config": ", ".join(_file_kinds(system, bool(system.proxy))),
-        "--app gets": " ".join({**system.variables(), **system.cluster_variables()}),
-        "--set kinds": ", ".join(_kinds(system)),
-        "our client": driver and f"{driver}, with a timeout of {system.client_timeout_s:g} s",
-    }
-    options = {
-        f"{option.name}={'|'.join(option.choices) or option.default or '...'}": option.help
-        for option in system.options()
-    }
-    endings = {"none": "", "optional": " [TARGET]", "required": " TARGET"}
-    actions = {
-        name + endings[_target_of(action)]: (inspect.getdoc(action) or "").partition("\n\n")[0]
-        for name, action in system.actions().items()
-    }
-
-    tables = {
-        "In short:": {name: text for name, text in facts.items() if text},
-        "Options, each with its default first:": options,
-        "Actions:": actions,
-    }
-    parts = (_table(heading, rows) for heading, rows in tables.items() if rows)
-    return "\n\n".join([inspect.getdoc(type(system)) or system.title, *parts])
-
-
-def subclass(system: System) -> str:
-    """Returns the file that `ringleader new` writes."""
-    kind = type(system)
-    return _SUBCLASS.format(module=kind.__module__, name=kind.__name__, title=system.title)

@@ -5,7 +5,8 @@ import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
-from ringleader.config import ConfigFile, Reason, Rules, seconds, secrets_in
+from ringleader.config import ConfigFile, Reason, Rules, secrets_in
+from ringleader.settings import seconds
 
 NAME = "haproxy.cfg"
 

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping
 from ringleader.errors import Refused, UsageError, attempt, wait_until
 from ringleader.node import NODE, NODES, SHARED_DIR, SPARE, WAS_READY, Mark, write_lines
 from ringleader.options import Option
-from ringleader.process import WANTED, stop_server
+from ringleader.server import WANTED, stop_server
 
 
 def spare_option() -> Option[bool]:

@@ -1,7 +1,6 @@
 """The words after a system's name on the command line."""
 
-import json
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 from typing import Any, Generic, Protocol, TypeVar
 
 from ringleader.errors import UsageError
@@ -68,25 +67,3 @@ def parse_words(words: Iterable[str]) -> dict[str, str]:
 def parse_flags(words: Iterable[str]) -> dict[str, str]:
     """Is like parse_words(), for a program in Go: a flag has the value "true"."""
     return {name: value or "true" for name, value in parse_words(words).items()}
-
-
-def typed(text: str) -> Any:
-    """Returns a value that is JSON, such as 3 or true, parsed, and any other as it is."""
-    try:
-        return json.loads(text)
-    except ValueError:
-        return text
-
-
-def picked(settings: Mapping[str, Any], names: Iterable[str]) -> dict[str, Any]:
-    """Returns the settings with these names, in the order of the names, as far as they exist."""
-    return {name: settings[name] for name in names if name in settings}
-
-
-def with_prefix(settings: Mapping[str, str], prefix: str) -> dict[str, str]:
-    """Returns the settings whose names begin with the prefix, without it."""
-    return {
-        name.removeprefix(prefix): value
-        for name, value in settings.items()
-        if name.startswith(prefix)
-    }

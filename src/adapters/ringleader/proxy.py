@@ -28,7 +28,8 @@ from ringleader.node import (
     address_of,
     write_lines,
 )
-from ringleader.process import Process, Server, output
+from ringleader.process import Process, output
+from ringleader.server import Server
 
 _FILE = RUN_DIR / haproxy.NAME
 _SOCKET = RUN_DIR / "haproxy.sock"

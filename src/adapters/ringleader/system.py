@@ -14,9 +14,9 @@ from ringleader.errors import Refused, UsageError, wait_until
 from ringleader.library import Library
 from ringleader.node import NODE
 from ringleader.options import Option, parse_words
-from ringleader.process import has_exited, start_again
 from ringleader.programs import UPGRADED, find_folders, holds, put_on_path
 from ringleader.proxy import Proxy, UserProxy
+from ringleader.server import has_exited, start_again
 
 Action = TypeVar("Action", bound=Callable[..., str])
 
@@ -238,7 +238,7 @@ class System(ABC):
 
     @abstractmethod
     def start(self) -> int:
-        """Runs the node until it is shut down, and returns an exit status. See process.Server."""
+        """Runs the node until it is shut down, and returns an exit status. See server.Server."""
 
     @abstractmethod
     def role(self) -> Role | None:
@@ -298,7 +298,7 @@ class System(ABC):
             start_again()
 
     def restart_manager(self) -> int:
-        """Does the same for the manager. See process.run_manager()."""
+        """Does the same for the manager. See server.run_manager()."""
         raise NotImplementedError
 
     @action

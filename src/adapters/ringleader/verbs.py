@@ -9,13 +9,13 @@ import time
 from collections.abc import Callable, Iterable, Sequence
 from typing import NoReturn
 
-from ringleader import description
+from ringleader import description, usage
 from ringleader.client import Client
-from ringleader.config import seconds
 from ringleader.errors import Failed, Refused, UsageError, attempt, failures, reason_of
 from ringleader.node import KIND, NODE, SPARE, WAS_READY, Mark, log
 from ringleader.options import parse_words
-from ringleader.process import exit_report
+from ringleader.server import exit_report
+from ringleader.settings import seconds
 from ringleader.system import System
 
 EXIT_FAILURE = 1
@@ -170,8 +170,8 @@ def verbs_of(system: System) -> dict[str, Callable[[], int | None]]:
     """Returns the verbs that ringleader itself calls. Each returns an exit status, or None."""
     verbs: dict[str, Callable[[], int | None]] = {
         "describe": lambda: print(description.head(system)),
-        "help": lambda: print(description.help_text(system)),
-        "new": lambda: print(description.subclass(system), end=""),
+        "help": lambda: print(usage.help_text(system)),
+        "new": lambda: print(usage.subclass(system), end=""),
         "version": lambda: print_version(system),
         "check-options": system.check_options,
         "before-start": system.before_start,

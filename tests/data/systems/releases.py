@@ -6,7 +6,8 @@ import threading
 
 from ringleader import Role, System, main
 from ringleader.node import RUN_DIR, SHARED_DIR, Mark
-from ringleader.process import Server, output
+from ringleader.process import output
+from ringleader.server import Server
 
 LEADS = Mark("leads", RUN_DIR)
 VERSION = RUN_DIR / "version"  # its server writes this

@@ -6,9 +6,10 @@ from collections.abc import Callable
 from dataclasses import replace
 
 from ringleader.assignment import FileKind, Member
-from ringleader.config import ConfigFile, Reason, Rules, Tree, own_host, own_name
+from ringleader.config import ConfigFile, Reason, Rules, own_host, own_name
 from ringleader.errors import UsageError
 from ringleader.options import parse_flags
+from ringleader.settings import Tree
 
 ELECTION_SETTINGS = ("heartbeat-interval", "election-timeout", "pre-vote")
 RULES = Rules(

@@ -3,8 +3,9 @@
 import re
 
 from ringleader.assignment import FileKind
-from ringleader.config import ConfigFile, Reason, Rules, Tree, own_host, own_name
+from ringleader.config import ConfigFile, Reason, Rules, own_host, own_name
 from ringleader.options import parse_flags
+from ringleader.settings import Tree
 
 RULES = Rules(
     replaced={

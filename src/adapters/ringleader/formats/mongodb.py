@@ -5,8 +5,9 @@ from collections.abc import Iterator
 from typing import Any
 
 from ringleader.assignment import FileKind
-from ringleader.config import ConfigFile, Reason, Rules, Tree, own_host, yaml
+from ringleader.config import ConfigFile, Reason, Rules, own_host, yaml
 from ringleader.errors import UsageError
+from ringleader.settings import Tree
 
 RULES = Rules(
     replaced={

@@ -8,8 +8,9 @@ from pathlib import PurePath
 from typing import Any
 
 from ringleader.assignment import FileKind, Include
-from ringleader.config import ConfigFile, Reason, Rules, Tree, flattened, own_host, own_name
+from ringleader.config import ConfigFile, Reason, Rules, own_host, own_name
 from ringleader.formats.blocks import Bare, Block, has_settings, parse_blocks
+from ringleader.settings import Tree, flattened
 
 CLIENT = {"user": "ringleader", "pass": "ringleader"}
 OPERATOR = {"user": "ringleader-operator", "pass": "ringleader"}  # of the system account

@@ -7,9 +7,9 @@ from xml.etree import ElementTree
 from xml.etree.ElementTree import Element, SubElement
 
 from ringleader.assignment import FileKind
-from ringleader.config import ConfigFile, Reason, Rules, seconds, secrets_in
+from ringleader.config import ConfigFile, Reason, Rules, secrets_in
 from ringleader.node import SHORT
-from ringleader.options import picked
+from ringleader.settings import picked, seconds
 from ringleader.virtual_ip import INTERFACE, PREFIX_BITS, virtual_address
 
 SCHEMAS = Path("/usr/share/pacemaker")

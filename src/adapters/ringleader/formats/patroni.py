@@ -6,10 +6,10 @@ from typing import Any
 
 from ringleader import UsageError
 from ringleader.assignment import Assignment, FileKind
-from ringleader.config import ConfigFile, Reason, Rules, Tree, merged, own_host, yaml
+from ringleader.config import ConfigFile, Reason, Rules, own_host, yaml
 from ringleader.formats.postgres import is_on, kept_parameters
 from ringleader.node import MEMBERS
-from ringleader.options import picked
+from ringleader.settings import Tree, merged, picked
 
 TIMEOUTS = {"ttl": 30, "loop_wait": 10, "retry_timeout": 10}  # with Patroni's defaults
 

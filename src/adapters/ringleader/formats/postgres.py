@@ -8,10 +8,11 @@ from typing import Any
 
 from ringleader import Failed, Library, UsageError
 from ringleader.assignment import FileKind, Include
-from ringleader.config import ConfigFile, Reason, Rules, Tree, own_host
+from ringleader.config import ConfigFile, Reason, Rules, own_host
 from ringleader.errors import attempt
 from ringleader.node import write_lines
 from ringleader.programs import find_chosen
+from ringleader.settings import Tree
 
 psycopg2 = Library("psycopg2", errors=("Error",))
 

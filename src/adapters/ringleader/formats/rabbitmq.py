@@ -5,7 +5,7 @@ from collections.abc import Mapping
 
 from ringleader.assignment import FileKind, Member
 from ringleader.config import ConfigFile, Reason, Rules, own_host
-from ringleader.options import with_prefix
+from ringleader.settings import with_prefix
 
 RULES = Rules(
     replaced={

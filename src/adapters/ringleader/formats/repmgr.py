@@ -4,7 +4,7 @@ import re
 from collections.abc import Mapping, Sequence
 
 from ringleader.assignment import FileKind
-from ringleader.config import ConfigFile, Reason, Rules, Tree, own_host
+from ringleader.config import ConfigFile, Reason, Rules, own_host
 from ringleader.formats.postgres import (
     are_mostly,
     includes,
@@ -13,6 +13,7 @@ from ringleader.formats.postgres import (
     psycopg2,
     settings_in,
 )
+from ringleader.settings import Tree
 
 RULES = Rules(
     replaced={

@@ -4,19 +4,9 @@ from collections.abc import Iterable
 from typing import Any
 
 from ringleader.assignment import FileKind
-from ringleader.config import (
-    ConfigFile,
-    Reason,
-    Rules,
-    Tree,
-    flattened,
-    merged,
-    own_host,
-    own_name,
-    seconds,
-)
+from ringleader.config import ConfigFile, Reason, Rules, own_host, own_name
 from ringleader.formats.blocks import Bare, Block, has_settings, parse_blocks
-from ringleader.options import typed
+from ringleader.settings import Tree, flattened, merged, seconds, typed
 
 RULES = Rules(
     replaced={

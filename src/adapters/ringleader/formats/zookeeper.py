@@ -3,7 +3,8 @@
 import re
 
 from ringleader.assignment import FileKind, Include, Member
-from ringleader.config import ConfigFile, Reason, Rules, Tree, own_host
+from ringleader.config import ConfigFile, Reason, Rules, own_host
+from ringleader.settings import Tree
 
 RULES = Rules(
     replaced={

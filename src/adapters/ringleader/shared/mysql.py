@@ -17,10 +17,11 @@ from ringleader.formats.mysql import Setting, as_lines, kept, option_file, parse
 from ringleader.membership import become_spare, end_spare, spare_option
 from ringleader.network import Link
 from ringleader.node import NODE, NODE_DIR, RUN_DIR, write_lines
-from ringleader.options import picked
-from ringleader.process import output, raise_refusal, require
+from ringleader.process import output, require
 from ringleader.programs import find_chosen
 from ringleader.proxy import Proxy, http_check, port_of
+from ringleader.server import raise_refusal
+from ringleader.settings import picked
 from ringleader.shared.health_check import CHECK_PORT
 
 pymysql = Library("pymysql", errors=("Error",), title="PyMySQL")

@@ -29,9 +29,10 @@ from ringleader.node import (
     node_at,
     write_lines,
 )
-from ringleader.options import picked
-from ringleader.process import Server, not_root, output, raise_refusal
+from ringleader.process import not_root, output
 from ringleader.proxy import port_of, proxies
+from ringleader.server import Server, raise_refusal
+from ringleader.settings import picked
 
 PORT = 5432
 DATA = NODE_DIR / "data"

@@ -20,9 +20,9 @@ from ringleader.formats.redis import (
     value_of,
 )
 from ringleader.node import NODE, NODES, RUN_DIR, SHORT, WAS_READY, write_lines
-from ringleader.options import picked
 from ringleader.process import output
 from ringleader.proxy import port_of
+from ringleader.settings import picked
 
 redis = Library("redis", errors=("RedisError",), title="redis-py")
 

@@ -14,7 +14,8 @@ from ringleader.errors import attempt, wait_until
 from ringleader.formats.mysql import as_lines
 from ringleader.network import Link
 from ringleader.node import MEMBERS, NODE, NODE_DIR, RUN_DIR, log, write_lines
-from ringleader.process import Server, output
+from ringleader.process import output
+from ringleader.server import Server
 from ringleader.shared.mysql import (
     AS_ROOT,
     DATA,

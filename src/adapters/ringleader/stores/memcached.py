@@ -9,7 +9,8 @@ from typing import Any
 from ringleader import Client, Library, Refused, Remedies, Role, System
 from ringleader.formats.memcached import MEMCACHED_FILE, as_flag, kept_flags
 from ringleader.node import MEMBERS
-from ringleader.process import Server, output
+from ringleader.process import output
+from ringleader.server import Server
 
 pymemcache = Library("pymemcache", errors=("MemcacheError",))
 

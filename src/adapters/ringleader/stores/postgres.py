@@ -6,9 +6,10 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from ringleader import Failed
-from ringleader.config import ConfigFile, Reason, Tree, merged
+from ringleader.config import ConfigFile, Reason
 from ringleader.formats.postgres import HBA_FILE, SERVER_FILE, kept_parameters, kept_with_parts
 from ringleader.node import NODE_DIR, log
+from ringleader.settings import Tree, merged
 from ringleader.shared.postgres import DATA, SCHEMA, PostgresServers, create_login, psql
 
 ONE_SERVER_FILE = replace(SERVER_FILE, address=lambda file: {})

@@ -3,8 +3,8 @@
 import sys
 import time
 
-from ringleader.config import seconds
 from ringleader.node import fence
+from ringleader.settings import seconds
 
 METADATA = """<resource-agent name="fence_ringleader">
   <parameters><parameter name="port"/><parameter name="delay"/></parameters>

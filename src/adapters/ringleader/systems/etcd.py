@@ -22,7 +22,7 @@ from ringleader import (
     UsageError,
     action,
 )
-from ringleader.config import Tree, merged, seconds, yaml
+from ringleader.config import yaml
 from ringleader.errors import attempt, wait_until
 from ringleader.formats.etcd import (
     ELECTION_SETTINGS,
@@ -55,9 +55,11 @@ from ringleader.node import (
     address_of,
     write_lines,
 )
-from ringleader.options import parse_flags, picked, typed
-from ringleader.process import Server, has_exited, output, start_again, stop_server
+from ringleader.options import parse_flags
+from ringleader.process import output
 from ringleader.programs import require_next_minor
+from ringleader.server import Server, has_exited, start_again, stop_server
+from ringleader.settings import Tree, merged, picked, seconds, typed
 from ringleader.shared.etcd import (
     CLIENT_PORT,
     PEER_PORT,

@@ -9,7 +9,7 @@ from contextlib import closing
 from pathlib import Path
 
 from ringleader import Client, Cost, Failed, Refused, Remedies, Role, UsageError, action
-from ringleader.config import ConfigFile, Reason, Rules, seconds
+from ringleader.config import ConfigFile, Reason, Rules
 from ringleader.errors import attempt, wait_until
 from ringleader.formats.mysql import Setting, as_lines, is_off, option_file, value_of
 from ringleader.membership import began_as, begin_as
@@ -27,18 +27,10 @@ from ringleader.node import (
     log,
     write_lines,
 )
-from ringleader.options import picked
-from ringleader.process import (
-    Server,
-    has_exited,
-    not_root,
-    output,
-    require,
-    server_pid,
-    start_again,
-    stop_server,
-)
+from ringleader.process import not_root, output, require
 from ringleader.proxy import proxies
+from ringleader.server import Server, has_exited, server_pid, start_again, stop_server
+from ringleader.settings import picked, seconds
 from ringleader.shared.health_check import serve_health_check
 from ringleader.shared.mysql import DATA, PORT, REFUSAL, MariadbClient, MysqlCluster, Session, order
 

@@ -14,7 +14,7 @@ from functools import cached_property
 
 from ringleader import Cost, Failed, Remedies, Role, UsageError, virtual_ip
 from ringleader.assignment import Member
-from ringleader.config import ConfigFile, Reason, seconds
+from ringleader.config import ConfigFile, Reason
 from ringleader.errors import wait_until
 from ringleader.formats.keepalived import (
     KEEPALIVED_FILE,
@@ -37,8 +37,9 @@ from ringleader.node import (
     log,
     write_lines,
 )
-from ringleader.options import picked
-from ringleader.process import Server, has_exited, output, run_manager, server_pid
+from ringleader.process import output
+from ringleader.server import Server, has_exited, run_manager, server_pid
+from ringleader.settings import picked, seconds
 from ringleader.shared.virtual_ip_system import APP_BLOCKED, APP_OLD_PRIMARY, MovingAddress
 from ringleader.virtual_ip import has_address
 from ringleader.virtual_ip_service import ADDRESS

@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Any
 
 from ringleader import Client, Cost, Failed, Library, Refused, Remedies, Role, System, UsageError
-from ringleader.config import Tree, merged, seconds, yaml
+from ringleader.config import yaml
 from ringleader.errors import attempt, wait_until
 from ringleader.formats.kubernetes import (
     CONFIGURATION_FILE,
@@ -35,8 +35,10 @@ from ringleader.node import (
     Mark,
     write_lines,
 )
-from ringleader.process import Server, output, require
+from ringleader.process import output, require
 from ringleader.programs import require_next_minor
+from ringleader.server import Server
+from ringleader.settings import Tree, merged, seconds
 from ringleader.shared.etcd import as_flags
 from ringleader.shared.http import ask_http
 

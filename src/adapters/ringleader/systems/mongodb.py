@@ -9,7 +9,7 @@ from typing import Any
 from urllib.parse import quote, urlencode
 
 from ringleader import Client, Cost, Failed, Library, Remedies, Role, System, UsageError, action
-from ringleader.config import Tree, merged, seconds, yaml
+from ringleader.config import yaml
 from ringleader.errors import attempt, wait_until
 from ringleader.formats.mongodb import MONGOD_FILE, flattened, kept_settings
 from ringleader.membership import (
@@ -36,8 +36,9 @@ from ringleader.node import (
     WAS_READY,
     write_lines,
 )
-from ringleader.options import picked, typed, with_prefix
-from ringleader.process import Process, Server, output
+from ringleader.process import Process, output
+from ringleader.server import Server
+from ringleader.settings import Tree, merged, picked, seconds, typed, with_prefix
 
 pymongo = Library("pymongo", errors=("errors.PyMongoError",), title="PyMongo")
 

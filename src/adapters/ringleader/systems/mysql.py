@@ -8,7 +8,7 @@ from functools import partial
 
 from ringleader import Client, Cost, Failed, Option, Refused, Remedies, Role, UsageError, action
 from ringleader.client import PrimaryClient
-from ringleader.config import Reason, Rules, seconds
+from ringleader.config import Reason, Rules
 from ringleader.errors import attempt, failures, wait_until
 from ringleader.formats.mysql import as_lines, is_off, option_file, value_of
 from ringleader.membership import began_as, begin_as, is_spare, successor
@@ -28,8 +28,10 @@ from ringleader.node import (
     log,
     write_lines,
 )
-from ringleader.process import Process, Server
+from ringleader.process import Process
 from ringleader.proxy import proxies
+from ringleader.server import Server
+from ringleader.settings import seconds
 from ringleader.shared.health_check import serve_health_check
 from ringleader.shared.mysql import (
     AS_ROOT,

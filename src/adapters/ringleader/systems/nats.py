@@ -24,7 +24,7 @@ from ringleader import (
     UsageError,
     action,
 )
-from ringleader.config import Reason, Tree, flattened, merged, seconds
+from ringleader.config import Reason
 from ringleader.errors import attempt, wait_until
 from ringleader.formats.blocks import Bare
 from ringleader.formats.nats import (
@@ -38,8 +38,9 @@ from ringleader.formats.nats import (
 from ringleader.membership import become_spare, began_as, begin_as, end_spare, spare_option
 from ringleader.network import Link
 from ringleader.node import HOME, NODE, NODE_DIR, NODES, RUN_DIR, Mark, log, write_lines
-from ringleader.options import picked, typed, with_prefix
-from ringleader.process import Server, output, server_pid
+from ringleader.process import output
+from ringleader.server import Server, server_pid
+from ringleader.settings import Tree, flattened, merged, picked, seconds, typed, with_prefix
 from ringleader.shared.http import ask_http
 
 PORT = 4222

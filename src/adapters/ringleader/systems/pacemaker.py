@@ -13,7 +13,7 @@ from pathlib import Path
 from xml.etree import ElementTree
 
 from ringleader import Cost, Failed, Refused, Remedies, Role, UsageError, action, virtual_ip
-from ringleader.config import ConfigFile, seconds
+from ringleader.config import ConfigFile
 from ringleader.errors import attempt, wait_until
 from ringleader.formats import corosync as corosync_conf
 from ringleader.formats.corosync import COROSYNC_CONF
@@ -39,16 +39,10 @@ from ringleader.node import (
     Mark,
     write_lines,
 )
-from ringleader.options import parse_words, picked, with_prefix
-from ringleader.process import (
-    Process,
-    Server,
-    has_exited,
-    output,
-    require,
-    start_again,
-    write_launcher,
-)
+from ringleader.options import parse_words
+from ringleader.process import Process, output, require, write_launcher
+from ringleader.server import Server, has_exited, start_again
+from ringleader.settings import picked, seconds, with_prefix
 from ringleader.shared.virtual_ip_system import APP_BLOCKED, APP_OLD_PRIMARY, MovingAddress
 from ringleader.systems import _pacemaker_fence as fence_agent
 from ringleader.virtual_ip import has_address

@@ -14,7 +14,7 @@ from dataclasses import replace
 from typing import Any
 
 from ringleader import Cost, Failed, Library, Option, Refused, Role, UsageError, action
-from ringleader.config import Tree, merged, seconds, yaml
+from ringleader.config import yaml
 from ringleader.errors import wait_until
 from ringleader.formats.patroni import (
     DYNAMIC_FILE,
@@ -57,9 +57,10 @@ from ringleader.node import (
     log,
     write_lines,
 )
-from ringleader.options import picked, with_prefix
-from ringleader.process import Process, Server, not_root, output, require, run_manager
+from ringleader.process import Process, not_root, output, require
 from ringleader.proxy import Proxy, http_check
+from ringleader.server import Server, run_manager
+from ringleader.settings import Tree, merged, picked, seconds, with_prefix
 from ringleader.shared import etcd
 from ringleader.shared.http import ask_http
 from ringleader.shared.postgres import (

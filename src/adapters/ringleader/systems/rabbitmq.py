@@ -23,7 +23,6 @@ from ringleader import (
     System,
     action,
 )
-from ringleader.config import merged, seconds
 from ringleader.errors import failures, reason_of, wait_until
 from ringleader.formats.rabbitmq import RABBITMQ_FILE, kept_settings
 from ringleader.membership import began_as, begin_as, end_spare, spare_option, successor
@@ -41,9 +40,10 @@ from ringleader.node import (
     log,
     write_lines,
 )
-from ringleader.options import picked
-from ringleader.process import Server, output, require, server_pid, start_again, stop_server
+from ringleader.process import output, require
 from ringleader.proxy import Proxy, port_of, proxies
+from ringleader.server import Server, server_pid, start_again, stop_server
+from ringleader.settings import merged, picked, seconds
 
 pika = Library("pika", errors=("exceptions.AMQPError",))
 

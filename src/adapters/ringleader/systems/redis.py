@@ -10,7 +10,7 @@ from dataclasses import replace
 
 from ringleader import Client, Cost, Failed, Option, Refused, Role, UsageError, action
 from ringleader.client import Connection, PrimaryClient
-from ringleader.config import ConfigFile, Reason, seconds
+from ringleader.config import ConfigFile, Reason
 from ringleader.errors import attempt, wait_until
 from ringleader.formats.redis import (
     SENTINEL_FILE,
@@ -49,8 +49,10 @@ from ringleader.node import (
     address_of,
     write_lines,
 )
-from ringleader.process import Process, Server, run_manager
+from ringleader.process import Process
 from ringleader.proxy import Proxy, proxies
+from ringleader.server import Server, run_manager
+from ringleader.settings import seconds
 from ringleader.shared.redis import PORT, REFUSAL, USER, RedisServers, first_id, redis
 
 SENTINEL_PORT = 26379

@@ -6,7 +6,6 @@ from dataclasses import replace
 
 from ringleader import Client, Cost, Failed, Option, Refused, Role, UsageError, action
 from ringleader.client import Connection, PrimaryClient
-from ringleader.config import seconds
 from ringleader.errors import attempt, wait_until
 from ringleader.formats.redis import SERVER_FILE, Directive, directives, kept_directives, value_of
 from ringleader.membership import began_as, begin_as, end_spare, spare_option, successor
@@ -21,7 +20,8 @@ from ringleader.node import (
     node_at,
     write_lines,
 )
-from ringleader.process import Server
+from ringleader.server import Server
+from ringleader.settings import seconds
 from ringleader.shared.redis import PORT, REFUSAL, RedisServers, first_id
 
 BUS_PORT = 16379

@@ -12,7 +12,7 @@ from dataclasses import replace
 from pathlib import Path
 
 from ringleader import Cost, Failed, Refused, Role, UsageError, action
-from ringleader.config import ConfigFile, merged, seconds
+from ringleader.config import ConfigFile
 from ringleader.errors import attempt, wait_until
 from ringleader.formats.postgres import (
     HBA_FILE,
@@ -28,18 +28,11 @@ from ringleader.formats.postgres import (
 from ringleader.formats.repmgr import MANAGER_FILE, kept_settings, with_parsed_conninfo
 from ringleader.membership import began_as, begin_as, successor
 from ringleader.node import KIND, MEMBERS, NODE, NODES, RUN_DIR, SHORT, WAS_READY, Mark, log
-from ringleader.options import picked, with_prefix
-from ringleader.process import (
-    WANTED,
-    Process,
-    has_exited,
-    not_root,
-    output,
-    run_manager,
-    start_again,
-)
+from ringleader.process import Process, not_root, output
 from ringleader.programs import find_chosen
 from ringleader.proxy import Proxy, http_check
+from ringleader.server import WANTED, has_exited, run_manager, start_again
+from ringleader.settings import merged, picked, seconds, with_prefix
 from ringleader.shared.health_check import CHECK_PORT, serve_health_check
 from ringleader.shared.postgres import (
     APPLY_DELAY,

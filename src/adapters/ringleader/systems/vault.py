@@ -24,7 +24,6 @@ from ringleader import (
     action,
 )
 from ringleader.client import PrimaryClient
-from ringleader.config import Tree, merged, seconds, without_values
 from ringleader.errors import attempt, wait_until
 from ringleader.formats.vault import NODE_ID, SERVER_FILE, kept_settings, layered, storage_of
 from ringleader.membership import become_spare, began_as, begin_as, end_spare, spare_option
@@ -43,10 +42,11 @@ from ringleader.node import (
     log,
     write_lines,
 )
-from ringleader.options import picked, with_prefix
-from ringleader.process import RESTART_RULES, Process, Server, output, start_again, stop_server
+from ringleader.process import Process, output
 from ringleader.programs import find_folders
 from ringleader.proxy import Proxy, http_check, port_of, proxies
+from ringleader.server import RESTART_RULES, Server, start_again, stop_server
+from ringleader.settings import Tree, merged, picked, seconds, with_prefix, without_values
 from ringleader.shared import etcd
 from ringleader.shared.http import HttpError, ask_http
 

@@ -12,7 +12,6 @@ from pathlib import Path
 from typing import Any
 
 from ringleader import Client, Cost, Failed, Library, Remedies, Role, System, UsageError, action
-from ringleader.config import merged, seconds
 from ringleader.errors import add_failure, attempt, wait_until
 from ringleader.formats.zookeeper import (
     OBSERVER,
@@ -38,8 +37,9 @@ from ringleader.node import (
     Mark,
     write_lines,
 )
-from ringleader.options import picked
-from ringleader.process import Server, require
+from ringleader.process import require
+from ringleader.server import Server
+from ringleader.settings import merged, picked, seconds
 
 kazoo = Library("kazoo.client", errors=("KazooException",))
 

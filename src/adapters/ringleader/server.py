@@ -1,0 +1,254 @@
+"""Supervises a node's server, as a service manager would."""
+
+import math
+import os
+import re
+import signal
+import subprocess
+import sys
+import threading
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Any
+
+from ringleader.errors import Failed, UsageError, attempt, wait_until
+from ringleader.node import NODE_DIR, RUN_DIR, SPARE, WAS_READY, Mark, log, write_lines
+from ringleader.process import Command, Process
+from ringleader.settings import without_values
+
+# Whether a server is started again after this exit status, by the values of systemd's Restart=.
+RESTART_RULES: dict[str, Callable[[int], bool]] = {
+    "no": lambda status: False,
+    "on-abort": lambda status: status > 128,
+    "on-failure": lambda status: status != 0,
+    "always": lambda status: True,
+}
+
+WANTED = Mark("server-wanted", RUN_DIR)
+_EXITED = Mark("server-exited", RUN_DIR)
+_REPLACED = Mark("server-replaced", RUN_DIR)
+_STOPPED = Mark("server-stopped", RUN_DIR)  # ringleader sets it from `stop-server` to `revive`
+_PID_FILE = RUN_DIR / "server.pid"
+_EXIT_FILE = RUN_DIR / "server.exit"
+
+# How servers mark the line that explains an exit, the most telling first.
+_FATAL_PATTERNS = (
+    r'(?i:\b(fatal|panic|critical)[]:" ])| C \| |"s":"F"|\[FTL]',
+    r'(?i)\berror[]:" ]',
+)
+_LOG_TAIL_BYTES = 64 * 1024
+
+
+def _exit_status(process: Process) -> int:
+    """Waits for it, and returns the number that a shell would report."""
+    status = process.wait()
+    return status if status >= 0 else 128 - status
+
+
+def _log_size() -> int:
+    return os.fstat(sys.stderr.fileno()).st_size
+
+
+def _log_since(offset: int) -> str:
+    """Returns the end of the node's log, or nothing if that is not a file."""
+    if _log_size() <= offset:
+        return ""
+    with Path("/proc/self/fd/2").open("rb") as file:
+        file.seek(max(offset, _log_size() - _LOG_TAIL_BYTES))
+        return file.read().decode(errors="replace")
+
+
+def fatal_line(text: str) -> str:
+    """Returns the line of a log that best explains why its server has exited."""
+    lines = [line for line in text.splitlines() if re.match(r"(?!client: )\S+ ", line)][-100:]
+    found = (line for mark in _FATAL_PATTERNS for line in lines[::-1] if re.search(mark, line))
+    line = re.sub(r"^\d{4}[-/\d]+[ T]+[\d:.,]+Z? +", "", next(found, lines[-1] if lines else ""))
+
+    # A structured line begins with fields that would crowd out its message.
+    return ": ".join(re.findall(r'"(?:msg|error)":"((?:[^"\\]|\\.)*)"', line)) or line
+
+
+def raise_refusal(pattern: str, text: str, settings: Mapping[str, Any] | None = None) -> None:
+    """Raises UsageError if a server's words match the pattern. See Server.refusal."""
+    if match := re.search(pattern, text):
+        message = ": ".join(filter(None, match.groups())) or match[0]
+        raise UsageError(without_values(message, settings or {})) from None
+
+
+def _disk_works() -> bool:
+    path = NODE_DIR / ".probe"
+    try:
+        with path.open("wb", buffering=0) as probe:
+            path.unlink()
+            probe.write(bytes(4096))
+            os.fsync(probe.fileno())
+    except OSError:
+        return False
+    return True
+
+
+@dataclass
+class Server:
+    """The process that a node runs. `System.start()` ends in `return Server(...).run()`."""
+
+    command: Command | Callable[[], Command]  # a function is asked before each start
+    restart: str = "no"  # one of RESTART_RULES; a restart comes after a second
+    autostart: bool = True  # if not, it is `exited` until start_again()
+    final_statuses: Sequence[int] = ()  # no restart follows these, as by RestartPreventExitStatus=
+    stop_signal: int | None = None  # if SIGTERM is not what shuts it down
+    # A regular expression for the words with which it refuses its configuration, if these are not
+    # the last line that it prints. Of the first match, the groups are told, or else the whole.
+    refusal: str = ""
+    settings: Mapping[str, Any] = field(default_factory=dict)  # a refusal quotes none of these
+    on_start: Callable[[Process], object] | None = None
+    on_line: Callable[[str], object] | None = None  # is called in another thread
+    on_exit: Callable[[], object] | None = None
+    popen: dict[str, Any] = field(default_factory=dict)  # keywords of subprocess.Popen()
+
+    def __post_init__(self) -> None:
+        self._process: Process | None = None
+        self._is_stopping = False
+        self._first_lines: list[str] = []
+
+    def run(self) -> int:
+        """Returns the server's exit status once the node has been shut down.
+
+        A server that exits before the node was ever ready has a wrong configuration, and this ends
+        at once. So it does if the disk fails or is full, and the node is then down until `revive`.
+        Otherwise the node stays up with the role `exited`, until a restart or start_again()."""
+        signal.signal(signal.SIGTERM, self._stop)
+        if not self.autostart:
+            _EXITED.set()
+            self._wait_until(lambda: WANTED)
+
+        while True:
+            self._wait_until(lambda: not SPARE)
+            if self._is_stopping:
+                wait_until(lambda: not _REPLACED)
+                return 0
+
+            log_offset = _log_size()
+            status = self._run_once()
+            if not self._is_stopping and not WAS_READY:
+                self._raise_refusal()
+            if self._is_stopping or not WAS_READY:
+                return status
+
+            was_told_to = status in (0, 128 + signal.SIGKILL, 128 + signal.SIGTERM)
+            reason = "" if was_told_to else fatal_line(attempt(_log_since, log_offset) or "")
+            if not _disk_works():
+                log(reason)  # ringleader quotes the last line of a node that has ended
+                return status
+
+            write_lines(_EXIT_FILE, [f"exited status={status} {reason}"])
+            log(f"The server has exited with {status}.")
+            _EXITED.set()
+            restarts = RESTART_RULES[self.restart](status) and status not in self.final_statuses
+            self._wait_until(lambda: WANTED, 1 if restarts else math.inf)
+            self._wait_until(lambda: WANTED or not _STOPPED)
+
+    def _wait_until(self, condition: Callable[[], object], timeout_s: float = math.inf) -> None:
+        wait_until(lambda: self._is_stopping or condition(), timeout_s)
+
+    def _stop(self, *_: object) -> None:
+        """Without a stop signal, the server is in our process group, and has got SIGTERM too."""
+        self._is_stopping = True
+        if self.stop_signal and self._process:
+            self._process.send_signal(self.stop_signal)
+
+    def _run_once(self) -> int:
+        command = self.command() if callable(self.command) else self.command
+        if self._is_stopping:
+            return 0
+
+        keywords: dict[str, Any] = {"start_new_session": bool(self.stop_signal), **self.popen}
+        if self.on_line or self.refusal:
+            keywords.update(stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+        self._process = process = subprocess.Popen(command, text=True, errors="replace", **keywords)
+        reader = threading.Thread(target=self._read, args=[process.stdout or ()], daemon=True)
+        reader.start()
+
+        write_lines(_PID_FILE, [process.pid])
+        _EXITED.clear()
+        WANTED.clear()
+        if self.on_start:
+            self.on_start(process)
+
+        status = _exit_status(process)
+        reader.join(timeout=2)  # a child of the server may keep the pipe open
+        if self.on_exit:
+            self.on_exit()
+        return status
+
+    def _read(self, lines: Iterable[str]) -> None:
+        for line in lines:
+            log(line.rstrip("\n"))
+            if len(self._first_lines) < 1000:
+                self._first_lines.append(line)
+            if self.on_line:
+                self.on_line(line)
+
+    def _raise_refusal(self) -> None:
+        if self.refusal:
+            raise_refusal(self.refusal, "".join(self._first_lines), self.settings)
+
+
+def has_exited() -> bool:
+    """Tells whether this node's Server is down, and run_manager() has not replaced it."""
+    return bool(_EXITED) and not _REPLACED
+
+
+def exit_report() -> str | None:
+    """Returns the line for the verb `state` if has_exited(), with the status and the reason."""
+    return _EXIT_FILE.read_text().strip() if has_exited() else None
+
+
+def server_pid() -> int:
+    """Returns the process of this node's Server, or the one that has replaced it."""
+    return int(_PID_FILE.read_text())
+
+
+def stop_server(limit_s: float = 90) -> None:
+    """Sends SIGTERM to this node's Server if it runs, and waits for its end. As under systemd, one
+    that has not ended within the limit gets SIGKILL."""
+    if not has_exited():
+        os.kill(server_pid(), signal.SIGTERM)
+    if wait_until(has_exited, limit_s):
+        return
+
+    log(f"The server has not shut down within {limit_s} s, and is killed.")
+    attempt(os.kill, server_pid(), signal.SIGKILL)
+    if not wait_until(has_exited, 10):
+        raise Failed("the server has not stopped")
+
+
+def start_again() -> None:
+    """Starts this node's Server again, now or as soon as it has exited."""
+    WANTED.set()
+    if not wait_until(lambda: not WANTED, 30):
+        WANTED.clear()
+        raise Failed("the server has not been started again")
+
+
+def run_manager(
+    command: Command,
+    on_start: Callable[[Process], object] | None = None,
+    replaces_server: bool = False,
+) -> int:
+    """For `System.restart_manager()`: runs the command until it ends, and returns its exit status.
+
+    Say `replaces_server` if it is the command of this node's Server, as Patroni is. has_exited()
+    and server_pid() then speak of it, and a shutdown of the node waits for it."""
+    signal.signal(signal.SIGTERM, lambda *_: None)  # the command gets it, too
+    manager = subprocess.Popen(command, text=True)
+    if replaces_server:
+        write_lines(_PID_FILE, [manager.pid])
+        _REPLACED.set()
+
+    try:
+        if on_start:
+            on_start(manager)
+        return _exit_status(manager)
+    finally:
+        _REPLACED.clear()
