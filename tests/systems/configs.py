@@ -35,7 +35,7 @@ def configured(name, *words, files=()):
 
 def head_values(system, key):
     """Returns the values of the lines `# KEY: VALUE` with which the adapter describes itself."""
-    lines = description.head(system).splitlines()
+    lines = description.header(system).splitlines()
     return [line.removeprefix(f"# {key}: ") for line in lines if line.startswith(f"# {key}: ")]
 
 

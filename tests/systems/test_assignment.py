@@ -3,7 +3,7 @@
 import pytest
 from configs import assignment, configured, head_values
 from ringleader import UsageError
-from ringleader.config import secrets_in
+from ringleader.config import find_secrets
 from ringleader.formats.redis import SENTINEL_ID, SERVER_FILE, Directive
 
 MONITOR = "sentinel monitor shop 192.0.2.1 6379 2\n"
@@ -130,4 +130,4 @@ def test_arguments_are_split_as_by_the_server():
 
 @pytest.mark.parametrize("value", ["password='two words' port=1", 'password = "two words"'])
 def test_a_quoted_secret_is_hidden_whole(value):
-    assert secrets_in("conninfo", value) == ["two words"]
+    assert find_secrets("conninfo", value) == ["two words"]

@@ -5,7 +5,7 @@ import os
 import pytest
 from configs import DATA, assignment, configured, head_values
 from ringleader import UsageError
-from ringleader.settings import without_values
+from ringleader.settings import redact_values
 from ringleader.formats.nats import with_setting_name
 from ringleader.verbs import is_overridden
 
@@ -125,8 +125,8 @@ def test_files_without_layers_need_their_nodes(system, text):
 
 def test_a_refusal_names_the_setting_in_place_of_its_value():
     settings = {"tickTime": "2s", "cluster": {"name": "2"}}
-    assert without_values("bad '2s' in line 23", settings) == "bad '<value of tickTime>' in line 23"
-    assert without_values("bad name: 2", settings) == "bad name: <value of cluster.name>"
+    assert redact_values("bad '2s' in line 23", settings) == "bad '<value of tickTime>' in line 23"
+    assert redact_values("bad name: 2", settings) == "bad name: <value of cluster.name>"
 
 
 def test_durations_are_compared_by_their_length():
@@ -141,7 +141,7 @@ def test_etcd_files_go_to_their_places_in_the_list_and_others_are_layered():
     files = {name: f"ETCD_NAME={name}\nETCD_ELECTION_TIMEOUT=1\n{CLUSTER}" for name in "zxy"}
     system = configured("etcd", files=files | {"all": "ETCD_ELECTION_TIMEOUT=2"})
     assert assignment(system) == {"x": "A", "y": "B", "z": "C", "all": "ABC"}
-    assert system.theirs == {"election-timeout": "2"}
+    assert system.user_config == {"election-timeout": "2"}
 
 
 def test_an_etcd_node_has_yaml_or_variables():
@@ -182,13 +182,13 @@ def test_the_list_of_servers_wins_over_peer_type():
 
     system = configured("zookeeper", files={"A:own": observer + zoo_cfg()})
     assert not system.observes
-    assert system.given_settings()["peerType"] == "observer"
+    assert system.configured_settings()["peerType"] == "observer"
 
 
 def test_a_zookeeper_without_a_file_has_our_defaults():
     system = configured("zookeeper", files={"B:own": "syncLimit=2"})
     assert system.failover_s() == 12
-    system.in_force = {"tickTime": "1000"}
+    system.effective_settings = {"tickTime": "1000"}
     assert system.failover_s() == 7
 
 
@@ -218,13 +218,13 @@ def test_nats_includes_accompany_their_parents():
     system = configured("nats", files=files | {"cluster.conf": "name: east"})
     assert list(assignment(system).values()) == ["BC", "BC", "A", "A", "ABC"]
     assert system.configuration["cluster"] == {"name": "east"}
-    assert system.given_settings() == {"ping_max": "97"}
+    assert system.configured_settings() == {"ping_max": "97"}
 
 
 def test_a_nats_node_without_a_file_is_in_the_cluster_of_the_others():
     system = configured("nats", files={"B:own": "cluster { name: east }\nping_max: 9"})
     assert system.configuration["cluster"] == {"name": "east"}
-    assert not system.given_settings()
+    assert not system.configured_settings()
 
 
 def test_a_nats_error_names_the_setting_in_place_of_its_position():
@@ -245,7 +245,7 @@ def test_vault_files_are_merged_as_by_the_server():
     system = configured("vault", files=files)
     assert system.parameters == {"trailing_logs": 5}
     listener = {"tcp": {"a": 1, "b": 2}}
-    assert system.theirs == {
+    assert system.user_config == {
         "ui": True,
         "max_lease_ttl": "2h",
         "cache_size": 2,
@@ -278,7 +278,7 @@ def test_vault_rejects_a_folder_whose_programs_it_would_not_run(tmp_path):
 def test_a_scheduler_prefers_the_durations_in_force():
     system = configured("kubernetes", files={"file": SCHEDULER})
     assert system.failover_s() == 13
-    system.in_force = {"leader-elect-lease-duration": "1m0s"}
+    system.effective_settings = {"leader-elect-lease-duration": "1m0s"}
     assert system.failover_s() == 65
 
 

@@ -174,11 +174,11 @@ def test_pacemaker_rejects_another_release(option):
 def test_the_token_timeout_in_force_decides_the_failover_time():
     system = configured("pacemaker", "totem.token=5000")
     expected_s = system.failover_s()
-    system.in_force = {"totem.token": "5650", "totem.consensus": "6780"}
+    system.effective_settings = {"totem.token": "5650", "totem.consensus": "6780"}
     assert system.failover_s() == pytest.approx(expected_s)
-    assert system.given_settings()["totem.token"] == "5650"
+    assert system.configured_settings()["totem.token"] == "5650"
 
-    system.in_force = {"totem.token": "9000"}
+    system.effective_settings = {"totem.token": "9000"}
     assert system.failover_s() > expected_s
 
 
@@ -200,7 +200,7 @@ def test_fragments_are_layered_on_the_files_of_single_nodes():
     files = {f"{i}.conf": f"listeners.tcp.1 = 192.0.2.{i}:5672\nheartbeat = 5" for i in (1, 2, 3)}
     system = configured("rabbitmq", files=files | {"last.conf": "heartbeat = 7"})
     assert list(assignment(system).values()) == [*"ABC", "ABC"]
-    assert system.given_settings() == {"heartbeat": "7"}
+    assert system.configured_settings() == {"heartbeat": "7"}
 
 
 # ---- MongoDB ----
@@ -229,5 +229,5 @@ def test_a_node_without_a_file_joins_the_same_replica_set():
 
 def test_memcached_flags_are_given_in_the_units_that_it_reports():
     files = {"base.conf": "-m 64\n-c 100", "more.conf": "-m 2\n-o modern,idle_timeout=9"}
-    given = configured("memcached", files=files).given_settings()
+    given = configured("memcached", files=files).configured_settings()
     assert given == {"maxbytes": 2 * 1024 * 1024, "maxconns": 100, "idle_timeout": 9}

@@ -8,9 +8,9 @@ from ringleader import Failed, UsageError, programs
 from ringleader.config import ConfigFile
 from ringleader.formats import patroni, postgres, repmgr
 from ringleader.formats.mysql import option_file
-from ringleader.server import raise_refusal
+from ringleader.server import raise_config_error
 from ringleader.shared import mysql
-from ringleader.shared.postgres import REFUSAL
+from ringleader.shared.postgres import CONFIG_ERROR
 
 HBA = "local all all peer\nhost all all 192.0.2.0/24 scram-sha-256\n"
 ALTER_SYSTEM = "# It will be overwritten by the ALTER SYSTEM command.\n"
@@ -133,7 +133,7 @@ def test_a_node_without_a_file_joins_the_cluster_of_the_others():
     system = configured(
         "galera", files={"B:file": "[galera]\nwsrep_cluster_name=shop\nsync_binlog=0"}
     )
-    assert list(map(str, system.given())) == ["wsrep_cluster_name=shop"]
+    assert list(map(str, system.user_settings())) == ["wsrep_cluster_name=shop"]
 
 
 def test_an_equal_name_of_patroni_stays_equal():
@@ -162,7 +162,7 @@ def test_patroni_keeps_the_parameters_of_one_node_out_of_the_cluster():
 def test_the_failover_time_follows_the_ttl_in_force():
     system = configured("patroni", "ttl=5", "loop_wait=1")
     assert system.failover_s() == 10
-    system.in_force = {"ttl": 20}
+    system.effective_settings = {"ttl": 20}
     assert system.failover_s() == 25
 
 
@@ -174,8 +174,8 @@ def test_fragments_are_layered_and_files_of_nodes_are_not():
     files |= {"tuning": "[mysqld]\nsync_binlog=0", "last": "[mysqld]\nsync_binlog=5"}
     system = configured("mysql", files=files)
     assert assignment(system) == {"n1": "A", "n2": "B", "n3": "C", "tuning": "ABC", "last": "ABC"}
-    assert list(map(str, system.given())) == ["sync_binlog=0", "sync_binlog=5"]
-    assert system.given_settings() == {"sync_binlog": "5"}
+    assert list(map(str, system.user_settings())) == ["sync_binlog=0", "sync_binlog=5"]
+    assert system.configured_settings() == {"sync_binlog": "5"}
 
 
 def test_an_equal_server_id_is_a_mistake_only_in_a_group():
@@ -249,18 +249,18 @@ def test_each_folder_of_programs_is_used_or_rejected(tmp_path):
 @pytest.mark.parametrize(
     "pattern, line",
     [
-        (REFUSAL, 'LOG:  invalid value for parameter "some_name": "example-phrase"'),
-        (REFUSAL, 'FATAL:  invalid value for parameter "some_name": "example-phrase"'),
-        (REFUSAL, 'LOG:  example-phrase is outside the valid range for parameter "some_name"'),
-        (mysql.REFUSAL, "[ERROR] [MY-1] [Server] unknown variable 'some_name=example-phrase'."),
-        (mysql.REFUSAL, "[ERROR] x: Error while setting value 'example-phrase' to 'some_name'"),
+        (CONFIG_ERROR, 'LOG:  invalid value for parameter "some_name": "example-phrase"'),
+        (CONFIG_ERROR, 'FATAL:  invalid value for parameter "some_name": "example-phrase"'),
+        (CONFIG_ERROR, 'LOG:  example-phrase is outside the valid range for parameter "some_name"'),
+        (mysql.CONFIG_ERROR, "[ERROR] [MY-1] [Server] unknown variable 'some_name=example-phrase'."),
+        (mysql.CONFIG_ERROR, "[ERROR] x: Error while setting value 'example-phrase' to 'some_name'"),
         (
-            mysql.REFUSAL,
+            mysql.CONFIG_ERROR,
             "[ERROR] Unknown suffix 'e' used for variable 'some_name' (example-phrase)",
         ),
     ],
 )
 def test_a_refused_setting_is_named_without_its_value(pattern, line):
     with pytest.raises(UsageError, match="some_name") as error:
-        raise_refusal(pattern, line)
+        raise_config_error(pattern, line)
     assert "example-phrase" not in str(error.value)

@@ -15,11 +15,11 @@ from unittest import mock
 from configs import DATA, SHIPPED, configured
 from lib import ADAPTERS
 from ringleader import Failed, Refused, UsageError, description, usage, verbs
-from ringleader.config import secrets_in
+from ringleader.config import find_secrets
 from ringleader.settings import seconds
-from ringleader.network import Link
+from ringleader.network import Reconnector
 from ringleader.options import parse_words
-from ringleader.shared.http import HttpError, ask_http
+from ringleader.shared.http import HttpError, http_request
 
 HERE = Path(__file__).parent
 
@@ -51,7 +51,7 @@ class AllSystems(unittest.TestCase):
             for label, text in texts.items():
                 expected = contextlib.suppress(UsageError, ModuleNotFoundError)
                 with self.subTest(system=name, file=label), expected:
-                    description.head(configured(name, files={"file": text}))
+                    description.header(configured(name, files={"file": text}))
 
 
 class Configuration(unittest.TestCase):
@@ -59,8 +59,8 @@ class Configuration(unittest.TestCase):
 
     def test_secrets_are_found_by_name_and_inside_values(self):
         tree = {"a": {"password": 12}, "url": ["db://u:two@h"], "info": "host=h password='three'"}
-        self.assertEqual(secrets_in("", tree), ["12", "two", "three"])
-        self.assertEqual(secrets_in("password_encryption", "md5"), [])
+        self.assertEqual(find_secrets("", tree), ["12", "two", "three"])
+        self.assertEqual(find_secrets("password_encryption", "md5"), [])
 
     def test_a_secret_on_the_command_line_is_refused(self):
         self.assertRaises(UsageError, configured, "redis", "--requirepass", "x")
@@ -81,14 +81,14 @@ class Configuration(unittest.TestCase):
 
     def test_an_obsolete_setting_is_left_to_the_server(self):
         system = configured("mysql", files={"file": "[mysqld]\nmaster_info_repository=TABLE"})
-        self.assertEqual(list(map(str, system.given())), ["master_info_repository=TABLE"])
+        self.assertEqual(list(map(str, system.user_settings())), ["master_info_repository=TABLE"])
         with self.assertRaisesRegex(UsageError, "no node_id"):
             configured("repmgr", files={"file": "cluster=c\nnode=1\nnode_name=one"})
 
     def test_our_defaults_are_dropped_or_listed(self):
         zookeeper = configured("zookeeper", files={"file": "syncLimit=2"})
         self.assertEqual(zookeeper.zoo_cfg, {"syncLimit": "2"})
-        head = description.head(configured("galera", files={"file": "[galera]\nwsrep_on=ON"}))
+        head = description.header(configured("galera", files={"file": "[galera]\nwsrep_on=ON"}))
         self.assertIn("unset\tfile\tgcache.size", head)
         self.assertNotIn("wsrep_on", head)
 
@@ -107,11 +107,11 @@ class Clients(unittest.TestCase):
         client.write.side_effect = [None, "B", Refused, Failed, TimeoutError]
         streams = {"stdin": ["1"] * 5, "stdout": io.StringIO(), "stderr": io.StringIO()}
         with mock.patch.multiple(sys, **streams):
-            verbs.answer_writes(client)
+            verbs.serve_writes(client)
         self.assertEqual(streams["stdout"].getvalue(), "yes\nyes B\nno\nunknown\nunknown\n")
 
     def test_a_link_is_kept_until_it_fails(self):
-        link = Link(mock.Mock(side_effect=[OSError, "to B", "to C"]), "ABC")
+        link = Reconnector(mock.Mock(side_effect=[OSError, "to B", "to C"]), "ABC")
         self.assertRaises(Refused, link.__enter__)
         with link as first:
             pass
@@ -130,7 +130,7 @@ class Clients(unittest.TestCase):
         with socket.create_server(("127.0.0.1", 0)) as server:
             for text, error in {**cases, b"nonsense\r\n": Failed}.items():
                 threading.Thread(target=answer, args=[text]).start()
-                self.assertRaises(error, ask_http, *server.getsockname(), "/", timeout_s=60)
+                self.assertRaises(error, http_request, *server.getsockname(), "/", timeout_s=60)
 
     def test_a_line_is_written_in_one_piece(self):
         ours, theirs = socket.socketpair(type=socket.SOCK_SEQPACKET)

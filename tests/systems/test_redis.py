@@ -20,8 +20,8 @@ class LockedOut(Redis):
 
     @action
     def forget_password(self):
-        self.order().config_set("masterauth", "wrong")
-        return self.order().client_kill_filter(_type="master")
+        self.admin_connection().config_set("masterauth", "wrong")
+        return self.admin_connection().client_kill_filter(_type="master")
 
 
 main(LockedOut)

@@ -9,7 +9,7 @@ from ringleader.client import Client
 from ringleader.errors import Failed, Refused, UsageError
 from ringleader.library import Library
 from ringleader.options import Option
-from ringleader.system import Cost, Remedies, Role, System, action
+from ringleader.system import Advice, Cost, Role, System, action
 from ringleader.verbs import main
 
 __all__ = [
@@ -19,7 +19,7 @@ __all__ = [
     "Library",
     "Option",
     "Refused",
-    "Remedies",
+    "Advice",
     "Role",
     "System",
     "UsageError",

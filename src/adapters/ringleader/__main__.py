@@ -13,9 +13,11 @@ def find(name: str) -> type[System]:
     for package in "systems", "stores":
         path = f"ringleader.{package}.{name.replace('-', '_')}"
         if importlib.util.find_spec(path):
-            for _, kind in inspect.getmembers(importlib.import_module(path), inspect.isclass):
-                if kind.__module__ == path and issubclass(kind, System):
-                    return kind
+            for _, system_class in inspect.getmembers(
+                importlib.import_module(path), inspect.isclass
+            ):
+                if system_class.__module__ == path and issubclass(system_class, System):
+                    return system_class
     sys.exit(f"there is no system {name}")
 
 

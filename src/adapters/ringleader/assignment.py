@@ -18,7 +18,7 @@ from pathlib import PurePath
 from shlex import quote
 from typing import Any, TypeVar
 
-from ringleader import foreign
+from ringleader import unsupported
 from ringleader.config import ConfigFile
 from ringleader.errors import UsageError
 from ringleader.node import LETTERS, NODE, NODES
@@ -65,11 +65,11 @@ class FileKind:
     includes: Callable[[ConfigFile], Sequence[Include]] = lambda file: ()
 
 
-def _with_values(settings: Mapping[str, object]) -> dict[str, str]:
+def _non_empty(settings: Mapping[str, object]) -> dict[str, str]:
     return {name: str(value) for name, value in settings.items() if value not in (None, "")}
 
 
-def _needs_nodes(files: Sequence[ConfigFile], problem: str) -> UsageError:
+def _ambiguous_files_error(files: Sequence[ConfigFile], problem: str) -> UsageError:
     pairs = zip(LETTERS, files, strict=False)
     form = " ".join(f"--config {quote(f'{letter}:{file.path}')}" for letter, file in pairs)
     return UsageError(f"{len(files)} files {problem}. Give each its node: {form}")
@@ -80,7 +80,9 @@ def _match_members(
 ) -> list[int]:
     """Returns the index of the one member that each set of names refers to. Returns [] unless
     these are all known and distinct."""
-    found = [[i for i, member in enumerate(members) if {*own} & {*member}] for own in names]
+    found = [
+        [i for i, member in enumerate(members) if {*name_set} & {*member}] for name_set in names
+    ]
     indexes = [candidates[0] for candidates in found if len(candidates) == 1]
     return indexes if len(set(indexes)) == len(names) else []
 
@@ -94,29 +96,36 @@ class Assignment:
         self._kinds = kinds
         self._files = [file for file in files if kinds and not file.is_empty()]
         self._kind_of = {file.path: self._recognize(file) for file in self._files}
-        self._of_node: list[dict[FileKind, list[ConfigFile]]] = []
+        self._files_by_node: list[dict[FileKind, list[ConfigFile]]] = []
         self._identities: list[dict[str, str]] = []
         self._addresses: list[dict[str, str]] = []
         self._included_paths: set[str] = set()
         self._copies: dict[tuple[ConfigFile, ...], ConfigFile] = {}
-        self._answers: dict[tuple[object, ConfigFile], Any] = {}
+        self._cache: dict[tuple[object, ConfigFile], Any] = {}
 
         self.members: Sequence[Member] = ()  # in the order of the nodes; empty without a list
         self.highest_node = max((max(file.nodes, default=-1) for file in files), default=-1)
         # The nodes for which no file is left, so that the last one would be their template.
-        self.borrowers: dict[FileKind, list[int]] = {}
+        self.nodes_without_file: dict[FileKind, list[int]] = {}
 
-        candidates = [self._attach_parts(node) for node in range(len(LETTERS))]
+        candidates = [self._attach_includes(node) for node in range(len(LETTERS))]
         for file in self._files:
             if not self._kind_of[file.path] and file.path not in self._included_paths:
-                raise foreign.rejection(file, {one.name: one.source for one in kinds if one.source})
+                raise unsupported.rejection(
+                    file, {item.name: item.source for item in kinds if item.source}
+                )
 
-        roots = [[one for one in own if one.path not in self._included_paths] for own in candidates]
-        self._read_members(dict.fromkeys(file for own in roots for file in own))
-        for node, own in enumerate(roots):
+        roots = [
+            [item for item in node_files if item.path not in self._included_paths]
+            for node_files in candidates
+        ]
+        self._read_members(dict.fromkeys(file for node_files in roots for file in node_files))
+        for node, node_files in enumerate(roots):
             self._identities.append({})
             self._addresses.append({})
-            self._of_node.append({kind: self._choose(kind, own, node) for kind in kinds})
+            self._files_by_node.append(
+                {kind: self._choose(kind, node_files, node) for kind in kinds}
+            )
 
     # ---- for systems ----
 
@@ -130,11 +139,11 @@ class Assignment:
 
     def files(self, kind: FileKind, node: str = NODE) -> list[ConfigFile]:
         """Returns a node's files of a kind. There is at most one, unless the kind is layered."""
-        return self._of_node[self._index(node)][kind]
+        return self._files_by_node[self._index(node)][kind]
 
     def layers(self, kind: FileKind) -> list[tuple[ConfigFile, ...]]:
         """Returns each distinct result of files(), for checks across nodes. None is empty."""
-        layers = (tuple(by_kind[kind]) for by_kind in self._of_node)
+        layers = (tuple(by_kind[kind]) for by_kind in self._files_by_node)
         return list(dict.fromkeys(filter(None, layers)))
 
     def all_files(self, kind: FileKind) -> list[ConfigFile]:
@@ -158,7 +167,9 @@ class Assignment:
         node's. That is usually the node itself. It must get the identity of the returned node."""
         value = self._identities[self._index(node)].get(setting)
         owners = zip(NODES, self._identities, strict=False)
-        return next((name for name, own in owners if value and own.get(setting) == value), node)
+        return next(
+            (name for name, identity in owners if value and identity.get(setting) == value), node
+        )
 
     def names_of(self, node: str) -> set[str]:
         """Returns the names and hosts that a node has in its own files and in the member list."""
@@ -171,7 +182,7 @@ class Assignment:
     def nodes_by_file(self) -> dict[str, list[int]]:
         """Returns the nodes of each file, by its name, including files that others include."""
         nodes: dict[str, list[int]] = {file.name: [] for file in self._files}
-        for node, by_kind in enumerate(self._of_node):
+        for node, by_kind in enumerate(self._files_by_node):
             pending = [file for files in by_kind.values() for file in files]
             for file in pending:
                 pending += [part for parts in file.parts.values() for part in parts]
@@ -193,17 +204,17 @@ class Assignment:
     def _index(node: str) -> int:
         return NODES.index(node) if node in NODES else 0
 
-    def _ask(self, question: Callable[[ConfigFile], T], file: ConfigFile) -> T:
+    def _cached_call(self, function: Callable[[ConfigFile], T], file: ConfigFile) -> T:
         """Calls a function of a FileKind only once for all nodes, since each verb pays for it."""
-        if (question, file) not in self._answers:
-            self._answers[question, file] = question(file)
-        answer: T = self._answers[question, file]
-        return answer
+        if (function, file) not in self._cache:
+            self._cache[function, file] = function(file)
+        result: T = self._cache[function, file]
+        return result
 
     def _recognize(self, file: ConfigFile) -> FileKind | None:
-        if foreign.is_deployment(file):
+        if unsupported.is_deployment(file):
             return None
-        foreign.reject_pooler(file)
+        unsupported.reject_pooler(file)
         file.reject_template()
         return next((kind for kind in self._kinds if kind.matches(file)), None)
 
@@ -219,8 +230,9 @@ class Assignment:
                 for file in others
                 if fnmatchcase(PurePath(file.path).name, pattern)
                 and self._kind_of[file.path] in (kind, None)
-                and not foreign.is_deployment(file)
-                and include.path not in (other.path for other in self._ask(kind.includes, file))
+                and not unsupported.is_deployment(file)
+                and include.path
+                not in (other.path for other in self._cached_call(kind.includes, file))
             ]
 
         if not found and include.recognizes:
@@ -229,29 +241,31 @@ class Assignment:
         near = [file for file in found if PurePath(file.path).is_relative_to(folder)]
         found = [file for file in found if file.nodes] or near or found
         if len(found) > 1:
-            raise _needs_nodes(found, f"could be the {pattern} that {parent.name} includes")
+            raise _ambiguous_files_error(
+                found, f"could be the {pattern} that {parent.name} includes"
+            )
         return found
 
-    def _with_parts(
+    def _with_includes(
         self, kind: FileKind, file: ConfigFile, others: Sequence[ConfigFile]
     ) -> ConfigFile:
         """Returns a copy of the file with its `parts`."""
         others = [other for other in others if other.path != file.path]
         parts = {}
-        for include in self._ask(kind.includes, file):
+        for include in self._cached_call(kind.includes, file):
             found = self._included(kind, file, include, others)
             self._included_paths.update(part.path for part in found)
-            parts[include.path] = [self._with_parts(kind, part, others) for part in found]
+            parts[include.path] = [self._with_includes(kind, part, others) for part in found]
 
         # Nodes with the same parts share the copy, so that it is parsed only once.
         key = (file, *(part for found in parts.values() for part in found))
         return self._copies.setdefault(key, replace(file, parts=parts))
 
-    def _attach_parts(self, node: int) -> list[ConfigFile]:
+    def _attach_includes(self, node: int) -> list[ConfigFile]:
         """Returns the files that a node may get, each with its parts."""
         files = [file for file in self._files if not file.nodes or node in file.nodes]
         return [
-            self._with_parts(kind, file, files)
+            self._with_includes(kind, file, files)
             for file in files
             if (kind := self._kind_of[file.path]) and file.path not in self._included_paths
         ]
@@ -274,32 +288,43 @@ class Assignment:
         if len(files) < 2:
             return {}
 
-        identities = [_with_values(self._ask(kind.identity, file)) for file in files]
-        own = [
-            _with_values(self._ask(kind.address, file)) | one
-            for file, one in zip(files, identities, strict=True)
+        identities = [_non_empty(self._cached_call(kind.identity, file)) for file in files]
+        all_values = [
+            _non_empty(self._cached_call(kind.address, file)) | item
+            for file, item in zip(files, identities, strict=True)
         ]
         differing = {
-            name for a, b in combinations(own, 2) for name in a.keys() & b if a[name] != b[name]
+            name
+            for a, b in combinations(all_values, 2)
+            for name in a.keys() & b
+            if a[name] != b[name]
         }
         if not differing:
             for a, b in combinations(identities, 2):
                 for name in a.keys() & b:
-                    same = [file for file, one in zip(files, own, strict=True) if name in one]
-                    raise _needs_nodes(same, f"have the same `{name}`, which should be unique")
+                    same = [
+                        file for file, item in zip(files, all_values, strict=True) if name in item
+                    ]
+                    raise _ambiguous_files_error(
+                        same, f"have the same `{name}`, which should be unique"
+                    )
             return {}
 
-        named = [(file, one) for file, one in zip(files, own, strict=True) if differing & {*one}]
-        files, names = [file for file, _ in named], [one.values() for _, one in named]
+        named = [
+            (file, item)
+            for file, item in zip(files, all_values, strict=True)
+            if differing & {*item}
+        ]
+        files, names = [file for file, _ in named], [item.values() for _, item in named]
         if len(files) > len(LETTERS):
             raise UsageError(f"the files are for {len(files)} nodes, and {len(LETTERS)} can run")
-        if not any(all(name in one for _, one in named) for name in differing):
-            raise _needs_nodes(files, "name their nodes in different ways")
+        if not any(all(name in item for _, item in named) for name in differing):
+            raise _ambiguous_files_error(files, "name their nodes in different ways")
 
-        ours = [(LETTERS[i], str(i + 1), *NODES[i : i + 1]) for i in range(len(files))]
+        default_names = [(LETTERS[i], str(i + 1), *NODES[i : i + 1]) for i in range(len(files))]
         nodes = (
             _match_members(names, [member.names for member in self.members[: len(LETTERS)]])
-            or _match_members(names, ours)
+            or _match_members(names, default_names)
             or range(len(files))
         )
         return dict(zip(nodes, files, strict=True))
@@ -312,20 +337,22 @@ class Assignment:
         named = self._named_nodes(kind, unscoped)
         self.highest_node = max([self.highest_node, *named])
 
-        own = [named[node]] if node in named else []
+        node_files = [named[node]] if node in named else []
         chosen = named.get(node) or (named[max(named)] if named and not scoped else None)
-        if named and not own and not scoped:
-            self.borrowers.setdefault(kind, []).append(node)
+        if named and not node_files and not scoped:
+            self.nodes_without_file.setdefault(kind, []).append(node)
         layers = [file for file in unscoped if file is chosen or file not in named.values()]
 
         if not kind.is_layered and len(layers) > 1:
-            raise _needs_nodes(unscoped, f"are each a {kind.name}, of which a node has only one")
+            raise _ambiguous_files_error(
+                unscoped, f"are each a {kind.name}, of which a node has only one"
+            )
         if not kind.is_layered and len(scoped) > 1:
             raise scoped[1].error(f"{LETTERS[node]} already has a {kind.name}: {scoped[0].name}")
         if not kind.is_layered and scoped:
-            layers = own = []
+            layers = node_files = []
 
-        for file in *own, *scoped:
-            self._identities[node] |= _with_values(self._ask(kind.identity, file))
-            self._addresses[node] |= _with_values(self._ask(kind.address, file))
+        for file in *node_files, *scoped:
+            self._identities[node] |= _non_empty(self._cached_call(kind.identity, file))
+            self._addresses[node] |= _non_empty(self._cached_call(kind.address, file))
         return layers + scoped

@@ -5,8 +5,8 @@ from collections.abc import Callable, Iterable, Sequence
 from typing import Protocol
 
 from ringleader.errors import Failed, Refused, attempt
-from ringleader.network import Link
-from ringleader.node import MEMBERS, NEAREST, NODE
+from ringleader.network import Reconnector
+from ringleader.node import MEMBERS, MEMBERS_LOCAL_FIRST, NODE
 
 
 class Client(ABC):
@@ -50,8 +50,8 @@ class PrimaryClient(Client):
 
     def __init__(self, connect: Callable[[str], Connection], hosts: Sequence[str]) -> None:
         self.connect = connect
-        self._local = Link(connect, [NODE])
-        self._primary = Link(self.connect_to_primary, hosts)
+        self._local = Reconnector(connect, [NODE])
+        self._primary = Reconnector(self.connect_to_primary, hosts)
 
     def connect_to_primary(self, host: str) -> Connection:
         server = self.connect(host)
@@ -65,13 +65,13 @@ class PrimaryClient(Client):
             server.put(number)
         return node
 
-    def is_primary_here(self) -> bool:
+    def is_local_primary(self) -> bool:
         with self._local as server:
             return server.is_primary()
 
     def lookup(self, number: int) -> tuple[bool, str | None]:
         """It asks the server on this node whenever that claims to be the primary."""
-        is_local = NODE in MEMBERS and attempt(self.is_primary_here)
+        is_local = NODE in MEMBERS and attempt(self.is_local_primary)
         with self._local if is_local else self._primary as server:
             if not is_local and not server.is_primary():
                 raise Refused("it is no longer the primary")
@@ -79,7 +79,7 @@ class PrimaryClient(Client):
 
     def read(self) -> Iterable[int]:
         """It fails while there are two primaries: nobody knows whose data lasts."""
-        servers = (attempt(self.connect, host) for host in NEAREST)
+        servers = (attempt(self.connect, host) for host in MEMBERS_LOCAL_FIRST)
         primaries = [server for server in servers if server and attempt(server.is_primary)]
         if len(primaries) != 1:
             raise Failed(f"{len(primaries)} primaries answer")

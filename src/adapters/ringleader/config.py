@@ -61,7 +61,7 @@ class Rules:
     A setting that is only obsolete has no place here: it is for the server to refuse it."""
 
     replaced: Mapping[Reason, str] = field(default_factory=dict)  # the system gives its own value
-    left_out: Mapping[Reason, str] = field(default_factory=dict)  # unless `replaced` has them
+    dropped: Mapping[Reason, str] = field(default_factory=dict)  # unless `replaced` has them
     secrets: str = ""  # those whose names do not show it, as `password` and `token` do
 
 
@@ -76,13 +76,13 @@ def _matches(name: str, patterns: str) -> bool:
     return any(fnmatchcase(name.lower(), pattern) for pattern in patterns.lower().split())
 
 
-def secrets_in(name: str, value: object, patterns: str = "") -> list[str]:
+def find_secrets(name: str, value: object, patterns: str = "") -> list[str]:
     """Returns the passwords and keys in a setting, at any depth."""
     if isinstance(value, Mapping):
-        parts = (secrets_in(f"{name}.{key}", one, patterns) for key, one in value.items())
+        parts = (find_secrets(f"{name}.{key}", item, patterns) for key, item in value.items())
         return [secret for part in parts for secret in part]
     if isinstance(value, list):
-        return [secret for one in value for secret in secrets_in(name, one, patterns)]
+        return [secret for item in value for secret in find_secrets(name, item, patterns)]
     if value is None or isinstance(value, bool):
         return []
 
@@ -154,35 +154,35 @@ class ConfigFile:
             raise self.error("expected YAML with lines NAME: VALUE")
         return tree
 
-    def replace(self, name: str, reason: Reason) -> None:
+    def mark_replaced(self, name: str, reason: Reason) -> None:
         """Records that this setting gets a value of ours."""
         self.changes.append(Change(name, reason, is_replaced=True))
 
-    def leave_out(self, name: str, reason: Reason) -> None:
+    def mark_dropped(self, name: str, reason: Reason) -> None:
         self.changes.append(Change(name, reason, is_replaced=False))
 
-    def keeps(self, name: str, value: object, rules: Rules) -> bool:
+    def accepts(self, name: str, value: object, rules: Rules) -> bool:
         """Tells whether a setting stays. Records its secrets, and the change if it does not."""
-        self.secrets += secrets_in(name, value, rules.secrets)
+        self.secrets += find_secrets(name, value, rules.secrets)
         for reason, patterns in rules.replaced.items():
             if _matches(name, patterns):
-                self.replace(name, reason)
+                self.mark_replaced(name, reason)
                 return False
 
-        for reason, patterns in rules.left_out.items():
+        for reason, patterns in rules.dropped.items():
             if _matches(name, patterns) and not (reason is Reason.COMMAND and self.runs_commands):
-                self.leave_out(name, reason)
+                self.mark_dropped(name, reason)
                 return False
         return True
 
-    def kept(self, settings: Mapping[str, Any], rules: Rules, prefix: str = "") -> Tree:
+    def filter(self, settings: Mapping[str, Any], rules: Rules, prefix: str = "") -> Tree:
         """Returns the settings that keeps() allows, at any depth of dictionaries."""
         result = {}
         for key, value in settings.items():
             name = f"{prefix}{key}"
-            if self.keeps(name, value, rules):
+            if self.accepts(name, value, rules):
                 is_nested = isinstance(value, Mapping)
-                result[key] = self.kept(value, rules, f"{name}.") if is_nested else value
+                result[key] = self.filter(value, rules, f"{name}.") if is_nested else value
         return result
 
 
@@ -208,11 +208,11 @@ def read_files(runs_commands: bool) -> list[ConfigFile]:
     return files
 
 
-def own_host(address: object) -> str:
+def specific_host(address: object) -> str:
     """Returns an address, with or without a scheme and a port, unless any node could have it."""
     return "" if address is None or _COMMON_HOST.search(str(address)) else str(address)
 
 
-def own_name(name: object) -> str:
+def literal_name(name: object) -> str:
     """Returns a node's name or ID, unless a variable in it gives each machine another."""
     return "" if name is None or re.search("[$%]", str(name)) else str(name)

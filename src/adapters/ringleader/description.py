@@ -12,8 +12,8 @@ from ringleader.library import Library
 from ringleader.node import LETTERS
 from ringleader.system import System
 
-_MOST_PORTS = 16  # in the line `# ports:`
-_LONGEST_FAILOVER_S = 3600
+_MAX_PORTS = 16  # in the line `# ports:`
+_MAX_FAILOVER_S = 3600
 _UPGRADE_ACTIONS = ("upgrade", "downgrade")
 _SESSIONS_ADVICE = (
     "Add `on-marked-down shutdown-sessions` to the servers in haproxy.cfg, so that HAProxy closes "
@@ -38,7 +38,7 @@ def _duration(seconds: float) -> str:
 
 
 def whole_seconds(time_s: float) -> str:
-    return f"{min(math.ceil(time_s), _LONGEST_FAILOVER_S)}s"
+    return f"{min(math.ceil(time_s), _MAX_FAILOVER_S)}s"
 
 
 def _checks_replicas(system: System) -> bool:
@@ -46,9 +46,9 @@ def _checks_replicas(system: System) -> bool:
     if not system.defines("read_local"):
         return system.defines("check_replication")
 
-    ours = f"{__package__}."
-    is_built_in = system.read_local.__module__.startswith(ours)
-    return not is_built_in or system.client.__module__.startswith(ours)
+    prefix = f"{__package__}."
+    is_built_in = system.read_local.__module__.startswith(prefix)
+    return not is_built_in or system.client.__module__.startswith(prefix)
 
 
 def _driver_name(driver: Library | str) -> str:
@@ -69,7 +69,7 @@ def node_kinds(system: System) -> list[str]:
 def _listed_kinds(system: System) -> list[str]:
     """Returns the default of `--set kinds` that the member list of the user's files implies."""
     members = zip(LETTERS, system.config.members, strict=False)
-    return [f"{letter}={one.kind}" for letter, one in members if one.kind in system.kinds]
+    return [f"{letter}={item.kind}" for letter, item in members if item.kind in system.kinds]
 
 
 def _letters(nodes: Iterable[int]) -> str:
@@ -87,7 +87,7 @@ def _config_lines(system: System) -> Iterator[tuple[str, object]]:
     for file in system.config_files:
         if file.is_empty():
             yield "assigned", f"\t{file.name}, which has no settings,"
-    for kind, nodes in config.borrowers.items():
+    for kind, nodes in config.nodes_without_file.items():
         yield "without-file", f"{_letters(nodes)}\t{kind.name}"
     for name, nodes in config.equal_identities():
         yield "same-identity", f"{_letters(nodes)}\t{name}"
@@ -96,8 +96,8 @@ def _config_lines(system: System) -> Iterator[tuple[str, object]]:
     if proxy := system.user_proxy:
         proxy.preview()
         yield "proxy-port", proxy.port
-        yield "proxy-servers", max(len(one.members) for one in proxy.configs)
-        proxy_files = [one.file for one in proxy.configs]
+        yield "proxy-servers", max(len(item.members) for item in proxy.configs)
+        proxy_files = [item.file for item in proxy.configs]
     for file in proxy_files:
         yield "proxy-file", f"{_letters(file.nodes)}\t{file.name}"
 
@@ -114,7 +114,7 @@ def _ports(system: System) -> str:
     ports = dict(system.ports)
     if system.user_proxy and system.proxy:
         for config in system.user_proxy.configs:
-            for port in config.cluster_ports()[: _MOST_PORTS - len(ports)]:
+            for port in config.cluster_ports()[: _MAX_PORTS - len(ports)]:
                 ports[port] = system.ports.get(port, "proxy")
     return " ".join(f"{port}={name}" for port, name in ports.items())
 
@@ -174,21 +174,21 @@ def _client_lines(system: System) -> dict[str, object]:
     return {
         "client": _driver_name(system.driver) or "the file's client",
         "client-timeout": system.driver and _duration(system.client_timeout_s),
-        "outside-client": system.has_outside_client,
+        "outside-client": system.has_external_client,
         "replica": _checks_replicas(system),
         "lookup": system.has_lookup,
         "stores-data": not system.stores_data and "no",
     }
 
 
-def _head_lines(system: System) -> Iterator[tuple[str, object]]:
+def _header_lines(system: System) -> Iterator[tuple[str, object]]:
     yield from _cluster_lines(system).items()
     yield from _client_lines(system).items()
-    for case, advice in dataclasses.asdict(system.remedies).items():
+    for case, advice in dataclasses.asdict(system.advice).items():
         yield f"remedy {case.replace('_', '-')}", advice
     if system.proxy:
         yield "remedy app-one-address", _PROXY_ADVICE
-    if system.user_proxy and not all(one.closes_sessions for one in system.user_proxy.configs):
+    if system.user_proxy and not all(item.closes_sessions for item in system.user_proxy.configs):
         yield "remedy proxy-sessions", _SESSIONS_ADVICE
 
     for name, value in system.variables().items():
@@ -199,11 +199,11 @@ def _head_lines(system: System) -> Iterator[tuple[str, object]]:
     yield from _config_lines(system)
 
 
-def head(system: System) -> str:
+def header(system: System) -> str:
     """Returns the lines `# KEY: VALUE` that a system in another language has as comments."""
     lines = (
         f"# {key}: {'yes' if value is True else ' '.join(str(value).splitlines())}"
-        for key, value in _head_lines(system)
+        for key, value in _header_lines(system)
         if value
     )
     return "\n".join(dict.fromkeys(lines))

@@ -28,7 +28,7 @@ class UsageError(Exception):
 _failures: set[type[Exception]] = {OSError, Failed}
 
 
-def add_failure(kind: type[Exception]) -> None:
+def register_failure(kind: type[Exception]) -> None:
     _failures.add(kind)
 
 
@@ -37,7 +37,7 @@ def failures() -> tuple[type[Exception], ...]:
     return tuple(_failures)
 
 
-def reason_of(error: BaseException) -> str:
+def error_message(error: BaseException) -> str:
     """Returns the text of an error in one line."""
     return " ".join(str(error).split()) or type(error).__name__
 

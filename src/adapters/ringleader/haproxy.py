@@ -5,13 +5,13 @@ import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
-from ringleader.config import ConfigFile, Reason, Rules, secrets_in
+from ringleader.config import ConfigFile, Reason, Rules, find_secrets
 from ringleader.settings import seconds
 
 NAME = "haproxy.cfg"
 
 _PROXIES = ("listen", "frontend", "backend")
-_LEFT_OUT_SECTIONS = {
+_DROPPED_SECTIONS = {
     "resolvers": Reason.ADDRESS,
     "peers": Reason.PEERS,
     "program": Reason.COMMAND,
@@ -19,10 +19,10 @@ _LEFT_OUT_SECTIONS = {
     **dict.fromkeys(("crt-store", "acme"), Reason.CERTIFICATE),
     **dict.fromkeys(("mailers", "ring", "log-forward", "traces", "fcgi-app"), Reason.SERVICE),
 }
-_SECTIONS = {"global", "defaults", "userlist", "cache", *_PROXIES, *_LEFT_OUT_SECTIONS}
+_SECTIONS = {"global", "defaults", "userlist", "cache", *_PROXIES, *_DROPPED_SECTIONS}
 
 _RULES = Rules(
-    left_out={
+    dropped={
         Reason.ADDRESS: "source",
         Reason.PEERS: "localpeer",
         Reason.PATH: "chroot pidfile stats?socket unix-bind errorfile* *server-state-*",
@@ -34,7 +34,7 @@ _RULES = Rules(
 )
 
 # Options of `bind`, `server` and the like that are left out. One with "=" has an argument.
-_LEFT_OUT_OPTIONS = {
+_DROPPED_OPTIONS = {
     Reason.CERTIFICATE: "ssl check-ssl crt= crt-list= ca-file= ca-verify-file= crl-file= verify= "
     "verifyhost= sni= check-sni= alpn= check-alpn= npn= ciphers= ciphersuites= curves= strict-sni "
     "ssl-min-ver= ssl-max-ver= no-sslv3 no-tlsv10 no-tlsv11 no-tls-tickets force-tlsv12 "
@@ -47,7 +47,7 @@ _LEFT_OUT_OPTIONS = {
 }
 _OPTIONS = {
     word.rstrip("="): (reason, word.endswith("="))
-    for reason, words in _LEFT_OUT_OPTIONS.items()
+    for reason, words in _DROPPED_OPTIONS.items()
     for word in words.split()
 }
 
@@ -90,7 +90,7 @@ def _unescape(text: str) -> str:
 
 def _expand(text: str) -> str:
     """A variable that is not set stays, so that two unknown hosts still differ."""
-    return _VARIABLE.sub(lambda one: os.getenv(one[1] or one[3], one[2] or one[0]), text)
+    return _VARIABLE.sub(lambda item: os.getenv(item[1] or item[3], item[2] or item[0]), text)
 
 
 def _unquote(word: str) -> str:
@@ -99,7 +99,7 @@ def _unquote(word: str) -> str:
 
 
 def _quote(text: str) -> str:
-    return re.sub(r"""[\0- #'"\\]""", lambda one: f"\\x{ord(one[0]):02x}", text)
+    return re.sub(r"""[\0- #'"\\]""", lambda item: f"\\x{ord(item[0]):02x}", text)
 
 
 @dataclass(frozen=True)
@@ -140,7 +140,7 @@ class Section:
     @property
     def text(self) -> str:
         """Its lines, after those that it inherits."""
-        return "\n".join(line.text for one in self.with_defaults() for line in one.lines)
+        return "\n".join(line.text for item in self.with_defaults() for line in item.lines)
 
 
 @dataclass(frozen=True)
@@ -174,9 +174,9 @@ def _sections(file: ConfigFile) -> list[Section]:
             sections[-1].lines.append(line)
             continue
 
-        defaults = [one for one in sections if one.kind == "defaults"]
+        defaults = [item for item in sections if item.kind == "defaults"]
         if line.words[-2:-1] == ["from"]:
-            defaults = [one for one in defaults if one.name == line.words[-1]]
+            defaults = [item for item in defaults if item.name == line.words[-1]]
         elif line.name not in _PROXIES:
             defaults = []
         sections.append(Section(line, defaults[-1] if defaults else None))
@@ -185,9 +185,9 @@ def _sections(file: ConfigFile) -> list[Section]:
 
 def _secrets(line: Line) -> list[str]:
     values = [_unquote(word) for word in line.words]
-    found = _SECRET.findall(line.text) + secrets_in("", line.text)
+    found = _SECRET.findall(line.text) + find_secrets("", line.text)
     if line.name in ("setenv", "presetenv") and len(values) > 2:
-        found += secrets_in(values[1], values[2])
+        found += find_secrets(values[1], values[2])
     if line.name.startswith("tcp-check send"):
         found += _REDIS_LOGIN.findall(" ".join(values[2:]))
     return found
@@ -208,20 +208,20 @@ class HaproxyConfig:
         # The system adds the ports of those Redis servers that have no password in the test.
         self.ports_without_login: set[int] = set()
 
-        self._sentinels = [one for one in self._sections if self._is_for_sentinels(one)]
+        self._sentinels = [item for item in self._sections if self._is_for_sentinels(item)]
         candidates = self._find_backends()
         self._entry = self._find_entry(candidates)
         self.port = self._ports(self._entry)[0]  # for clients that write
-        entry_backends = [one for one in self._reached(self._entry) if one in candidates]
-        self.entry_backends = [one.name for one in entry_backends]
-        self.closes_sessions = all("shutdown-sessions" in one.text for one in entry_backends)
+        entry_backends = [item for item in self._reached(self._entry) if item in candidates]
+        self.entry_backends = [item.name for item in entry_backends]
+        self.closes_sessions = all("shutdown-sessions" in item.text for item in entry_backends)
 
         servers = self._servers(*entry_backends)
-        endpoints = {(one.host, one.port) for one in servers}
-        self._shares_hosts = len(endpoints) > len({one.host for one in servers})
+        endpoints = {(item.host, item.port) for item in servers}
+        self._shares_hosts = len(endpoints) > len({item.host for item in servers})
         keys = set(map(self._key, servers))
         self._backends = [
-            one for one in candidates if keys & set(map(self._key, self._servers(one)))
+            item for item in candidates if keys & set(map(self._key, self._servers(item)))
         ]
 
         # The names and hosts by which the file knows each member.
@@ -269,8 +269,8 @@ class HaproxyConfig:
     def _reached(self, frontend: Section) -> list[Section]:
         """Returns the backends to which a section can send a client."""
         names = re.findall(r"(?m)^(?:use|default)_backend (\S+)", frontend.text)
-        backends = [one for one in self._sections if one.kind in ("listen", "backend")]
-        return [one for one in backends if one is frontend or one.name in names]
+        backends = [item for item in self._sections if item.kind in ("listen", "backend")]
+        return [item for item in backends if item is frontend or item.name in names]
 
     def _key(self, server: Server) -> str:
         return f"{server.host}:{server.port}" if self._shares_hosts else server.host
@@ -279,36 +279,40 @@ class HaproxyConfig:
         ports = {server.port for server in self._servers(section)}
         if not ports or not self._target.sentinel_port:
             return False
-        asks = re.search(r"(?i)send sentinel ", section.text) and " port " not in section.text
-        return bool(asks) or self._target.sentinel_port in ports
+        queries = re.search(r"(?i)send sentinel ", section.text) and " port " not in section.text
+        return bool(queries) or self._target.sentinel_port in ports
 
     def _find_backends(self) -> list[Section]:
         """Returns the backends that are for this system, by their ports or their checks."""
         target = self._target
         ports = {
-            section: {one.port or [*self._ports(section), 0][0] for one in self._servers(section)}
+            section: {item.port or [*self._ports(section), 0][0] for item in self._servers(section)}
             for section in self._sections
             if section not in self._sentinels
         }
         others = {*target.other_ports, *_DATABASE_PORTS} - {target.port}
-        possible = [one for one in ports if ports[one] and not ports[one] <= others]
+        possible = [item for item in ports if ports[item] and not ports[item] <= others]
         patterns = filter(None, [target.check_pattern, rf"\bport {target.check_port}\b"])
         pattern = re.compile("|".join(patterns), re.IGNORECASE)
-        found = [one for one in possible if target.port in ports[one] or pattern.search(one.text)]
+        found = [
+            item for item in possible if target.port in ports[item] or pattern.search(item.text)
+        ]
         if not found and (len(possible) != 1 or "httpchk" in possible[0].text):
             raise self.file.error(
                 f"no backend is for this system: expected one with a server on port {target.port}, "
                 "or with the system's usual health check"
             )
 
-        known = {(one.host, one.port) for one in self._servers(*found or possible)}
-        return [one for one in possible if known & {(s.host, s.port) for s in self._servers(one)}]
+        known = {(item.host, item.port) for item in self._servers(*found or possible)}
+        return [
+            item for item in possible if known & {(s.host, s.port) for s in self._servers(item)}
+        ]
 
     def _find_entry(self, backends: Sequence[Section]) -> Section:
         """Returns the first frontend that is for writes."""
 
         def rank(frontend: Section) -> tuple[bool, bool, bool]:
-            checks = "\n".join(one.text for one in self._reached(frontend))
+            checks = "\n".join(item.text for item in self._reached(frontend))
             return (
                 not _PRIMARY_CHECK.search(checks),
                 bool(_REPLICA_NAME.search(frontend.name)),
@@ -319,36 +323,36 @@ class HaproxyConfig:
         if not frontends:
             raise self.file.error("no `bind` line with a TCP port leads to the system's servers")
         entry = min(frontends, key=rank)
-        lacks_primary, _, has_replicas = rank(entry)
-        if lacks_primary and has_replicas:
+        has_no_primary, _, has_replicas = rank(entry)
+        if has_no_primary and has_replicas:
             raise self.file.error("it leads only to replicas, and the test's clients have to write")
         return entry
 
     def _frontends_of(self, backends: Sequence[Section]) -> list[Section]:
-        sections = (one for one in self._sections if one.kind in _PROXIES and self._ports(one))
-        return [one for one in sections if {*self._reached(one)} & {*backends}]
+        sections = (item for item in self._sections if item.kind in _PROXIES and self._ports(item))
+        return [item for item in sections if {*self._reached(item)} & {*backends}]
 
     def cluster_ports(self) -> list[int]:
         """Returns the ports that lead to the cluster, with `port` first."""
-        ports = (port for one in self._frontends_of(self._backends) for port in self._ports(one))
+        ports = (port for item in self._frontends_of(self._backends) for port in self._ports(item))
         return list(dict.fromkeys([self.port, *ports]))
 
     def has_global(self, name: str) -> bool:
-        return any(one.named(name) for one in self._sections if one.kind == "global")
+        return any(item.named(name) for item in self._sections if item.kind == "global")
 
     def master_name(self) -> str:
         """Returns the master for which the checks ask the Sentinels, or ""."""
-        text = "\n".join(one.text for one in [*self._sentinels, *self._backends])
-        asked = re.search(r"(?i)send sentinel +(?:master|get-master-addr-by-name) +(\S+)", text)
-        return asked[1] if asked else ""
+        text = "\n".join(item.text for item in [*self._sentinels, *self._backends])
+        match = re.search(r"(?i)send sentinel +(?:master|get-master-addr-by-name) +(\S+)", text)
+        return match[1] if match else ""
 
     def longest_interval_s(self) -> float:
         """Returns the longest time between two checks of a server."""
-        text = "\n".join(one.text for one in [*self._sentinels, *self._backends])
-        return max([2, *(seconds(one, 0.001) for one in re.findall(r"inter (\S+)", text))])
+        text = "\n".join(item.text for item in [*self._sentinels, *self._backends])
+        return max([2, *(seconds(item, 0.001) for item in re.findall(r"inter (\S+)", text))])
 
     def _separate_sentinels(self) -> list[tuple[str, int | None]]:
-        servers = (one for one in self._servers(*self._sentinels) if not one.is_template)
+        servers = (item for item in self._servers(*self._sentinels) if not item.is_template)
         return list(dict.fromkeys((s.host, s.port) for s in servers if s.host not in self.members))
 
     # ---- the file for the test ----
@@ -359,8 +363,8 @@ class HaproxyConfig:
         self._members = list(members)
         self._addresses = self._match_members(members)
         sentinels = self._separate_sentinels()
-        taken = {self._addresses.get(one.host) for one in self._servers(*self._sentinels)}
-        free = [address for address in (*monitors, *members) if address not in taken]
+        used = {self._addresses.get(item.host) for item in self._servers(*self._sentinels)}
+        free = [address for address in (*monitors, *members) if address not in used]
         if len(free) < len(sentinels):
             raise self.file.error(
                 f"it checks {len(sentinels) - len(free)} more Sentinels than run: add monitors "
@@ -374,7 +378,7 @@ class HaproxyConfig:
         """Servers go to the members that have their names, and the rest to the others in order."""
         addresses: dict[str, str] = {}
         for key, names in self.members.items():
-            found = [address for address, own in members.items() if names & {*own}]
+            found = [address for address, known_names in members.items() if names & {*known_names}]
             if len(found) == 1 and found[0] not in addresses.values():
                 addresses[key] = found[0]
 
@@ -382,15 +386,15 @@ class HaproxyConfig:
         free = [address for address in members if address not in addresses.values()]
         return addresses | dict(zip(keys, free, strict=False))
 
-    def _is_foreign(self, section: Section) -> bool:
+    def _is_unrelated(self, section: Section) -> bool:
         """Tells whether a section only has to do with servers outside the cluster."""
-        backends = [one for one in self._reached(section) if self._servers(one)]
+        backends = [item for item in self._reached(section) if self._servers(item)]
         return bool(backends) and not {*backends} & {*self._backends, *self._sentinels}
 
     def _render_section(self, section: Section) -> Iterator[Line]:
-        is_foreign = section.kind in _PROXIES and self._is_foreign(section)
-        if reason := Reason.SERVICE if is_foreign else _LEFT_OUT_SECTIONS.get(section.kind):
-            self.file.leave_out(f"{section.kind} {section.name}".strip(), reason)
+        is_foreign = section.kind in _PROXIES and self._is_unrelated(section)
+        if reason := Reason.SERVICE if is_foreign else _DROPPED_SECTIONS.get(section.kind):
+            self.file.mark_dropped(f"{section.kind} {section.name}".strip(), reason)
             if is_foreign and section.kind != "frontend":  # other sections may refer to it
                 yield Line(section.head.number, ["backend", *section.head.words[1:]])
                 yield from section.named("mode")
@@ -416,18 +420,18 @@ class HaproxyConfig:
             )
         if section.kind == "userlist" or len(words) == 1 and name == "bind":
             yield words
-        elif not self.file.keeps(name, None, _RULES):
+        elif not self.file.accepts(name, None, _RULES):
             return
         elif rule := self._access_rule(section, line):
-            self.file.leave_out(rule, Reason.ACCESS)
+            self.file.mark_dropped(rule, Reason.ACCESS)
         elif re.match(r"(http-request )?redirect scheme https", line.text):
-            self.file.leave_out("redirect scheme", Reason.CERTIFICATE)
+            self.file.mark_dropped("redirect scheme", Reason.CERTIFICATE)
         elif name == "bind":
             yield from self._render_bind(section, line)
         elif name in ("default-server", "stick-table", "tcp-check connect", "http-check connect"):
             yield self._with_options(section, line, words[:1], words[1:])
         elif name == "option mysql-check" and words[2:3] == ["user"]:
-            self.file.replace("option mysql-check user", Reason.ACCESS)
+            self.file.mark_replaced("option mysql-check user", Reason.ACCESS)
             yield [*words[:3], "root", *words[4:]]
         elif name == "tcp-check send":
             yield [*words[:2], *(self._with_login(section, word) for word in words[2:])]
@@ -441,7 +445,7 @@ class HaproxyConfig:
         rule = _REJECTS.match(line.text)
         used = {word.lstrip("!") for word in line.words}
         conditions = [line, *(acl for acl in section.named("acl") if acl.words[1] in used)]
-        is_about_servers = any(_SERVER_STATE.search(one.text) for one in conditions)
+        is_about_servers = any(_SERVER_STATE.search(item.text) for item in conditions)
         return rule[0] if rule and not is_about_servers else ""
 
     def _render_bind(self, section: Section, line: Line) -> Iterator[Sequence[str]]:
@@ -451,19 +455,19 @@ class HaproxyConfig:
             ports = [port for port in ports if port not in self._bound]
             self._bound.update(ports)
         if not ports:
-            self.file.leave_out(f"bind of {section.name}", Reason.ADDRESS)
+            self.file.mark_dropped(f"bind of {section.name}", Reason.ADDRESS)
             return
 
-        self.file.replace("bind", Reason.ADDRESS)
+        self.file.mark_replaced("bind", Reason.ADDRESS)
         address = ",".join(f"0.0.0.0:{port}" for port in ports)
         yield self._with_options(section, line, ["bind", address], line.words[2:])
 
     def _render_server(self, section: Section, server: Server) -> Iterator[Sequence[str]]:
         line, target = server.line, self._target
         port = target.sentinel_port if section in self._sentinels else target.port
-        self.file.replace(line.name, Reason.ADDRESS)
+        self.file.mark_replaced(line.name, Reason.ADDRESS)
         if server.port not in (port, None):
-            self.file.replace(f"server port {server.port}", Reason.ADDRESS)
+            self.file.mark_replaced(f"server port {server.port}", Reason.ADDRESS)
 
         if server.is_template:
             slots = re.fullmatch(r"(?:(\d+)-)?(\d+)", _unquote(line.words[2]))
@@ -484,7 +488,7 @@ class HaproxyConfig:
             yield words if address else [*words, "disabled"]  # -n has left it without a node
 
     def _is_in_use(self, section: Section) -> bool:
-        return any(section in one.with_defaults() for one in [*self._backends, *self._sentinels])
+        return any(section in item.with_defaults() for item in [*self._backends, *self._sentinels])
 
     def _with_options(
         self, section: Section, line: Line, start: Sequence[str], options: Sequence[str]
@@ -495,7 +499,7 @@ class HaproxyConfig:
                 raise self.file.error("the test has no agent for `agent-check`", line.number)
             if word in _OPTIONS:
                 reason, has_argument = _OPTIONS[word]
-                self.file.leave_out(f"{line.name} {word}", reason)
+                self.file.mark_dropped(f"{line.name} {word}", reason)
                 if has_argument:
                     next(rest, None)
             elif word == "port" and self._is_in_use(section):
@@ -505,19 +509,23 @@ class HaproxyConfig:
         return words
 
     def _check_port(self, section: Section, line: Line, word: str) -> int:
-        target, given = self._target, self._port_number(word, line)
-        if given == target.port or given in (one.port for one in self._servers(*self._backends)):
+        target, configured = self._target, self._port_number(word, line)
+        if configured == target.port or configured in (
+            item.port for item in self._servers(*self._backends)
+        ):
             port: int | None = target.port
         elif section in self._sentinels or re.search(r"(?i)send sentinel ", section.text):
             port = target.sentinel_port
         else:
-            port = given if given == target.sentinel_port else target.check_port
+            port = configured if configured == target.sentinel_port else target.check_port
 
         if not port:
-            problem = f"it checks port {given}, but the test runs nothing beside the server there"
+            problem = (
+                f"it checks port {configured}, but the test runs nothing beside the server there"
+            )
             raise self.file.error(problem, line.number)
-        if port != given:
-            self.file.replace(f"check port {given}", Reason.ADDRESS)
+        if port != configured:
+            self.file.mark_replaced(f"check port {configured}", Reason.ADDRESS)
         return port
 
     def _with_login(self, section: Section, word: str) -> str:
@@ -526,7 +534,7 @@ class HaproxyConfig:
         text, count = _REDIS_LOGIN.subn("AUTH default -", _unquote(word))
         if not count or port not in self.ports_without_login:
             return word
-        self.file.replace("tcp-check send AUTH", Reason.ACCESS)
+        self.file.mark_replaced("tcp-check send AUTH", Reason.ACCESS)
         return _quote(text)
 
     def _with_address(self, line: Line, word: str) -> str:
@@ -538,14 +546,14 @@ class HaproxyConfig:
         host = address[0].replace("\\", "") if address else text
         keys = {key: key for key in self.members}
         if host not in keys:  # the servers have names, and their checks come in the same order
-            lines = (one for section in self._sentinels for one in section.named(line.name))
-            hosts = dict.fromkeys(ip for one in lines for ip in _IP_ADDRESS.findall(one.text))
+            lines = (item for section in self._sentinels for item in section.named(line.name))
+            hosts = dict.fromkeys(ip for item in lines for ip in _IP_ADDRESS.findall(item.text))
             keys = dict(zip(hosts, keys, strict=True)) if len(hosts) == len(keys) else {}
         if host not in keys:
             raise self.file.error(
                 "the check expects an address that is no one server's", line.number
             )
 
-        self.file.replace(line.name, Reason.ADDRESS)
-        ours = self._addresses.get(keys[host], "no-such-node")
-        return _quote(text.replace(address[0], ours) if address else ours)
+        self.file.mark_replaced(line.name, Reason.ADDRESS)
+        replacement = self._addresses.get(keys[host], "no-such-node")
+        return _quote(text.replace(address[0], replacement) if address else replacement)

@@ -9,7 +9,7 @@ from pathlib import Path
 from types import ModuleType
 from typing import Any
 
-from ringleader.errors import add_failure
+from ringleader.errors import register_failure
 
 
 class Library:
@@ -48,7 +48,7 @@ class Library:
             gc.enable()
 
         for name in self._errors:
-            add_failure(attrgetter(name)(module))
+            register_failure(attrgetter(name)(module))
         return module
 
     def __getattr__(self, name: str) -> Any:

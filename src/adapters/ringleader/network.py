@@ -9,7 +9,7 @@ from ringleader.errors import Refused, attempt, failures
 C = TypeVar("C")
 
 
-class Link(Generic[C]):
+class Reconnector(Generic[C]):
     """A connection to one of several hosts: `with link as connection: ...`.
 
     connect(host) opens one, and a failure to do so is raised as Refused. After any exception the
@@ -31,22 +31,22 @@ class Link(Generic[C]):
             try:
                 self._connection = self._connect(host)
             except failures() as error:
-                self.move_on()
+                self.next_host()
                 raise Refused(f"{host}: {error}") from error
         return self._connection
 
     def __exit__(self, kind: type[BaseException] | None, *_: object) -> None:
         if kind:
-            self.move_on()
+            self.next_host()
 
-    def move_on(self) -> None:
+    def next_host(self) -> None:
         if close := getattr(self._connection, "close", None):
             attempt(close)
         self._connection = None
         self._hosts.append(self._hosts.pop(0))
 
 
-def listens(host: str, port: int) -> bool:
+def is_listening(host: str, port: int) -> bool:
     try:
         socket.create_connection((host, port), timeout=1).close()
     except OSError:

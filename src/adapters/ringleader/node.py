@@ -25,14 +25,16 @@ NODE_DIR = Path(os.getenv("NODE_DIR", "/nonexistent"))  # its disk, which outlas
 SHARED_DIR = Path(os.getenv("SHARED_DIR", "/nonexistent"))  # all see it; it outlasts a `wipe`
 RUN_DIR = Path("/run")  # lasts only while the node is up
 
-SHORT = os.getenv("TIMEOUTS") == "short"
-ALONE = len(NODES) == 1  # a store of one node
-OUTSIDE = NODE == "outside"  # the client on a machine that is no node
-NEAREST = sorted(MEMBERS, key=lambda member: member != NODE)  # the members, this one first
-HOME = [NODE] if NODE in MEMBERS else MEMBERS  # for a client that uses the server beside it
+USE_SHORT_TIMEOUTS = os.getenv("TIMEOUTS") == "short"
+IS_SINGLE_NODE = len(NODES) == 1  # a store of one node
+IS_EXTERNAL_CLIENT = NODE == "outside"  # the client on a machine that is no node
+MEMBERS_LOCAL_FIRST = sorted(
+    MEMBERS, key=lambda member: member != NODE
+)  # the members, this one first
+CLIENT_HOSTS = [NODE] if NODE in MEMBERS else MEMBERS  # for a client that uses the server beside it
 
 
-class Mark:
+class Marker:
     """A fact that one verb leaves for others, as a file. It is true once it has been set."""
 
     def __init__(self, name: str, folder: Path = SHARED_DIR) -> None:
@@ -49,8 +51,8 @@ class Mark:
         attempt(self.path.unlink)
 
 
-WAS_READY = Mark(f"ready-{NODE}")  # this node has reported a role, in this life or an earlier one
-SPARE = Mark(f"spare-{NODE}")  # this node is not part of the cluster now, and runs no server
+WAS_READY = Marker(f"ready-{NODE}")  # this node has reported a role, in this life or an earlier one
+SPARE = Marker(f"spare-{NODE}")  # this node is not part of the cluster now, and runs no server
 
 
 def address_of(node: str) -> str:
@@ -69,9 +71,9 @@ def log(text: str) -> None:
 
 def write_lines(path: Path, lines: Iterable[object]) -> None:
     """Replaces a file as a whole, so that a full disk or a power loss leaves the old one."""
-    draft = path.with_name(f"{path.name}.new")
-    draft.write_text("".join(f"{line}\n" for line in lines), "utf-8", "surrogateescape")
-    draft.replace(path)
+    staging = path.with_name(f"{path.name}.new")
+    staging.write_text("".join(f"{line}\n" for line in lines), "utf-8", "surrogateescape")
+    staging.replace(path)
 
 
 def fence(action: str, node: str, delay_s: float = 0) -> str:
@@ -84,8 +86,8 @@ def fence(action: str, node: str, delay_s: float = 0) -> str:
     with socket.socket(socket.AF_UNIX) as device:
         device.connect("\0" + os.environ["FENCE_SOCKET"])
         device.sendall(f"{action} {node} {round(1000 * delay_s)}\n".encode())
-        answer = device.makefile().readline().strip()
+        reply = device.makefile().readline().strip()
 
-    if answer not in ("on", "off"):
-        raise Refused(answer)
-    return answer
+    if reply not in ("on", "off"):
+        raise Refused(reply)
+    return reply

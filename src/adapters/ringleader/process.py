@@ -17,7 +17,7 @@ Command = Sequence[str | Path]
 Process = subprocess.Popen[str]
 
 
-def output(*command: str | Path, reason: str = "", **keywords: Any) -> str:
+def run_program(*command: str | Path, reason: str = "", **keywords: Any) -> str:
     """Runs a program, and returns what it has printed, to stderr too. If the program fails, raises
     Failed with the first line that contains the text `reason`, or else with the last. Other
     keywords are those of subprocess.run()."""
@@ -36,14 +36,14 @@ def output(*command: str | Path, reason: str = "", **keywords: Any) -> str:
     raise Failed(next((line for line in lines if reason and reason in line), lines[-1]))
 
 
-def require(program: str) -> Path:
+def require_program(program: str) -> Path:
     """Returns the real path of a program on the PATH, or raises Failed."""
     if not (path := shutil.which(program)):
         raise Failed(f"{program} is missing")
     return Path(path).resolve()
 
 
-def not_root() -> list[str]:
+def unprivileged_prefix() -> list[str]:
     """Returns the words to put before a command that refuses root. Root becomes `nobody` in a user
     namespace, where its files are still its own. Anybody else stays who they are."""
     if os.getuid() != 0:

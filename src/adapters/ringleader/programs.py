@@ -7,12 +7,12 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from ringleader.errors import UsageError
-from ringleader.node import NODE, Mark
+from ringleader.node import NODE, Marker
 
 _INSTALLED_PATH = os.getenv("PATH", "")
 _SUBFOLDERS = ("", "bin", "sbin")
 
-UPGRADED = Mark(f"upgraded-{NODE}")  # this node starts the programs of `upgrade-to`
+UPGRADED = Marker(f"upgraded-{NODE}")  # this node starts the programs of `upgrade-to`
 
 
 def find_folders(option: str, value: str, names: Sequence[str]) -> list[Path]:
@@ -28,7 +28,7 @@ def find_folders(option: str, value: str, names: Sequence[str]) -> list[Path]:
             raise UsageError(f"invalid option {option}={entry}: there is no such folder")
 
         candidates = (root / subfolder for subfolder in _SUBFOLDERS)
-        found = [one for one in candidates if any(holds(one, name) for name in names)]
+        found = [item for item in candidates if any(contains_program(item, name) for name in names)]
         if not found:
             expected = " or ".join(names)
             raise UsageError(f"invalid option {option}={entry}: there is no {expected} in it")
@@ -36,13 +36,13 @@ def find_folders(option: str, value: str, names: Sequence[str]) -> list[Path]:
     return folders
 
 
-def holds(folder: Path, name: str) -> bool:
+def contains_program(folder: Path, name: str) -> bool:
     """Tells whether a folder has a program, or a jar, that would be used in place of another."""
     files = filter(Path.is_file, folder.glob(name))
     return any(file.suffix == ".jar" or os.access(file, os.X_OK) for file in files)
 
 
-def find_chosen(name: str) -> Path | None:
+def find_selected(name: str) -> Path | None:
     """Returns a program only if a folder of put_on_path() has it, and never an installed one."""
     path = shutil.which(name, path=os.environ["PATH"].removesuffix(_INSTALLED_PATH).rstrip(":"))
     return Path(path) if path else None

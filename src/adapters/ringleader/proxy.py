@@ -13,22 +13,22 @@ from ringleader import haproxy
 from ringleader.config import ConfigFile
 from ringleader.errors import UsageError, attempt, wait_until
 from ringleader.haproxy import HaproxyConfig, Line
-from ringleader.membership import began_as, begin_as
+from ringleader.membership import register_as, registered_as
 from ringleader.node import (
+    IS_EXTERNAL_CLIENT,
     LETTERS,
     MEMBERS,
     NODE,
     NODES,
-    OUTSIDE,
     RUN_DIR,
     SHARED_DIR,
-    SHORT,
+    USE_SHORT_TIMEOUTS,
     WAS_READY,
-    Mark,
+    Marker,
     address_of,
     write_lines,
 )
-from ringleader.process import Process, output
+from ringleader.process import Process, run_program
 from ringleader.server import Server
 
 _FILE = RUN_DIR / haproxy.NAME
@@ -49,10 +49,12 @@ def _require_haproxy() -> None:
 
 def _server(*options: str, on_start: Callable[[Process], object] | None = None) -> Server:
     command = ["haproxy", "-db", "-f", str(_FILE), *options]
-    return Server(command, restart="always", refusal=r"\[ALERT\][^:]*: (.+)", on_start=on_start)
+    return Server(
+        command, restart="always", config_error=r"\[ALERT\][^:]*: (.+)", on_start=on_start
+    )
 
 
-def _listens(port: int) -> bool:
+def _is_listening(port: int) -> bool:
     """It looks for the socket, because a connection would reach a member."""
     return f":{port:04X} 00000000:0000 0A" in Path("/proc/net/tcp").read_text()
 
@@ -72,9 +74,11 @@ class Proxy:
 
     def run(self) -> int:
         _require_haproxy()
-        begin_as("proxy")
+        register_as("proxy")
 
-        check = f"check port {self.check_port or self.port} inter {500 if SHORT else 2000}"
+        check = (
+            f"check port {self.check_port or self.port} inter {500 if USE_SHORT_TIMEOUTS else 2000}"
+        )
         lines = [
             *_GLOBAL,
             "maxconn 200",
@@ -93,11 +97,11 @@ class Proxy:
         write_lines(_FILE, lines)
         return _server().run()
 
-    def listens(self) -> bool:
-        return _listens(self.port)
+    def is_listening(self) -> bool:
+        return _is_listening(self.port)
 
     def is_ready(self) -> bool:
-        return self.listens()
+        return self.is_listening()
 
 
 class UserProxy:
@@ -135,8 +139,8 @@ class UserProxy:
     @property
     def _config(self) -> HaproxyConfig:
         """That of this node."""
-        own = (one for one in self.configs if NODES.index(NODE) in one.file.nodes)
-        return next(own, None) or next(one for one in self.configs if not one.file.nodes)
+        local = (item for item in self.configs if NODES.index(NODE) in item.file.nodes)
+        return next(local, None) or next(item for item in self.configs if not item.file.nodes)
 
     def preview(self) -> list[list[Line]]:
         """Returns each file as it would run on any cluster, and records its changes."""
@@ -149,53 +153,53 @@ class UserProxy:
         for config, lines in zip(self.configs, self.preview(), strict=True):
             done = subprocess.run(
                 ["haproxy", "-c", "-f", "/dev/stdin"],
-                input="".join(f"{line}\n" for line in _text_of(lines)),
+                input="".join(f"{line}\n" for line in _render_text(lines)),
                 capture_output=True,
                 text=True,
                 errors="surrogateescape",
             )
             if done.returncode != 0:
-                raise _rejection(config.file, lines, done.stderr)
+                raise _validation_error(config.file, lines, done.stderr)
 
     def run(self) -> int:
         write_lines(_port_file(NODE), [self.port])
-        begin_as("proxy")
+        register_as("proxy")
         members = {address_of(node): {node, *self._names_of(node)} for node in MEMBERS}
-        monitors = [address_of(node) for node in began_as("monitor")]
-        write_lines(_FILE, _text_of(self._config.render(members, monitors)))
+        monitors = [address_of(node) for node in registered_as("monitor")]
+        write_lines(_FILE, _render_text(self._config.render(members, monitors)))
         # Without a limit, HAProxy reserves memory for as many files as the machine allows.
         limit = [] if self._config.has_global("maxconn") else ["-n", "2000"]
         return _server(*limit, on_start=self._require_passing_check).run()
 
-    def listens(self) -> bool:
-        return _listens(self.port)
+    def is_listening(self) -> bool:
+        return _is_listening(self.port)
 
     def is_ready(self) -> bool:
         """HAProxy takes each server for healthy until its first check. A client that connected so
         early could stay with a replica, which has nothing to do with a failover."""
-        is_checked = not any(one["check_status"].endswith("INI") for one in _statistics())
-        return is_checked and any(one["status"] in ("UP", "no check") for one in self._servers())
+        is_checked = not any(item["check_status"].endswith("INI") for item in _statistics())
+        return is_checked and any(item["status"] in ("UP", "no check") for item in self._servers())
 
     def _servers(self) -> list[dict[str, str]]:
         """Returns the statistics of the servers that can get the writes."""
-        return [one for one in _statistics() if one["# pxname"] in self._config.entry_backends]
+        return [item for item in _statistics() if item["# pxname"] in self._config.entry_backends]
 
     def _require_passing_check(self, process: Process) -> None:
         """Raises UsageError if the checks fail on all servers of a cluster that has formed."""
 
         def passes() -> bool:
-            return any(re.search(r"OK|^$", one["check_status"]) for one in self._servers())
+            return any(re.search(r"OK|^$", item["check_status"]) for item in self._servers())
 
         def is_over() -> bool:
             return process.poll() is not None or bool(WAS_READY)
 
-        wait_until(lambda: is_over() or all(Mark(f"ready-{node}") for node in MEMBERS))
+        wait_until(lambda: is_over() or all(Marker(f"ready-{node}") for node in MEMBERS))
         timeout_s = 2 * self._config.longest_interval_s() + _CHECK_MARGIN_S
         if wait_until(lambda: is_over() or passes(), timeout_s):
             return
 
         # `last_chk` is empty while a check is in progress.
-        server = max(attempt(self._servers) or [{}], key=lambda one: one.get("last_chk", ""))
+        server = max(attempt(self._servers) or [{}], key=lambda item: item.get("last_chk", ""))
         result = filter(None, map(server.get, ("svname", "check_status", "last_chk")))
         problem = f"the cluster is up, but no server passes its check: {' '.join(result)}"
         process.kill()
@@ -213,11 +217,11 @@ def _statistics() -> list[dict[str, str]]:
         return [row for row in rows if not row["status"].startswith("MAINT")]
 
 
-def _text_of(lines: Sequence[Line]) -> list[str]:
+def _render_text(lines: Sequence[Line]) -> list[str]:
     return [*_GLOBAL, *(" ".join(line.words) for line in lines)]
 
 
-def _rejection(file: ConfigFile, lines: Sequence[Line], errors: str) -> UsageError:
+def _validation_error(file: ConfigFile, lines: Sequence[Line], errors: str) -> UsageError:
     """Returns HAProxy's first complaint, with the line numbers of the user's file."""
     numbers = dict(enumerate((line.number for line in lines), len(_GLOBAL) + 1))
     alert = re.search(r"\[ALERT\].*? : (?:config : )?(?:parsing )?(.+)", errors)
@@ -226,7 +230,7 @@ def _rejection(file: ConfigFile, lines: Sequence[Line], errors: str) -> UsageErr
         lambda place: f"line {numbers.get(int(place[1]), 1)}" if place[1] else file.name,
         alert[1] if alert else "it gives no reason",
     )
-    version = re.search(r"version ([\d.]+)", output("haproxy", "-v"))
+    version = re.search(r"version ([\d.]+)", run_program("haproxy", "-v"))
     message = re.sub(r"^\[(line \d+)\] ?:", r"\1:", message)
     return file.error(f"HAProxy {version[1] if version else ''} rejects it: {message}")
 
@@ -235,14 +239,14 @@ def _port_file(node: str) -> Path:
     return SHARED_DIR / f"proxy-port-{node}"
 
 
-def port_of(host: str, usual: int) -> int:
+def port_of(host: str, default: int) -> int:
     """Returns the port for a client of this host, which is another if the user's proxy says so."""
     is_proxy = host in NODES and host not in MEMBERS
-    return int(attempt(_port_file(host).read_text) or usual) if is_proxy else usual
+    return int(attempt(_port_file(host).read_text) or default) if is_proxy else default
 
 
 def proxies() -> list[str]:
     """Returns the proxies through which this client goes. One beside a member uses none."""
     if NODE in MEMBERS:
         return []
-    return [node for node in began_as("proxy") if OUTSIDE or node == NODE]
+    return [node for node in registered_as("proxy") if IS_EXTERNAL_CLIENT or node == NODE]

@@ -13,9 +13,9 @@ from pathlib import Path
 from typing import Any
 
 from ringleader.errors import Failed, UsageError, attempt, wait_until
-from ringleader.node import NODE_DIR, RUN_DIR, SPARE, WAS_READY, Mark, log, write_lines
+from ringleader.node import NODE_DIR, RUN_DIR, SPARE, WAS_READY, Marker, log, write_lines
 from ringleader.process import Command, Process
-from ringleader.settings import without_values
+from ringleader.settings import redact_values
 
 # Whether a server is started again after this exit status, by the values of systemd's Restart=.
 RESTART_RULES: dict[str, Callable[[int], bool]] = {
@@ -25,10 +25,10 @@ RESTART_RULES: dict[str, Callable[[int], bool]] = {
     "always": lambda status: True,
 }
 
-WANTED = Mark("server-wanted", RUN_DIR)
-_EXITED = Mark("server-exited", RUN_DIR)
-_REPLACED = Mark("server-replaced", RUN_DIR)
-_STOPPED = Mark("server-stopped", RUN_DIR)  # ringleader sets it from `stop-server` to `revive`
+START_REQUESTED = Marker("server-wanted", RUN_DIR)
+_EXITED = Marker("server-exited", RUN_DIR)
+_REPLACED = Marker("server-replaced", RUN_DIR)
+_STOPPED = Marker("server-stopped", RUN_DIR)  # ringleader sets it from `stop-server` to `revive`
 _PID_FILE = RUN_DIR / "server.pid"
 _EXIT_FILE = RUN_DIR / "server.exit"
 
@@ -69,11 +69,11 @@ def fatal_line(text: str) -> str:
     return ": ".join(re.findall(r'"(?:msg|error)":"((?:[^"\\]|\\.)*)"', line)) or line
 
 
-def raise_refusal(pattern: str, text: str, settings: Mapping[str, Any] | None = None) -> None:
+def raise_config_error(pattern: str, text: str, settings: Mapping[str, Any] | None = None) -> None:
     """Raises UsageError if a server's words match the pattern. See Server.refusal."""
     if match := re.search(pattern, text):
         message = ": ".join(filter(None, match.groups())) or match[0]
-        raise UsageError(without_values(message, settings or {})) from None
+        raise UsageError(redact_values(message, settings or {})) from None
 
 
 def _disk_works() -> bool:
@@ -94,12 +94,12 @@ class Server:
 
     command: Command | Callable[[], Command]  # a function is asked before each start
     restart: str = "no"  # one of RESTART_RULES; a restart comes after a second
-    autostart: bool = True  # if not, it is `exited` until start_again()
+    autostart: bool = True  # if not, it is `exited` until start_server()
     final_statuses: Sequence[int] = ()  # no restart follows these, as by RestartPreventExitStatus=
     stop_signal: int | None = None  # if SIGTERM is not what shuts it down
     # A regular expression for the words with which it refuses its configuration, if these are not
     # the last line that it prints. Of the first match, the groups are told, or else the whole.
-    refusal: str = ""
+    config_error: str = ""
     settings: Mapping[str, Any] = field(default_factory=dict)  # a refusal quotes none of these
     on_start: Callable[[Process], object] | None = None
     on_line: Callable[[str], object] | None = None  # is called in another thread
@@ -116,11 +116,11 @@ class Server:
 
         A server that exits before the node was ever ready has a wrong configuration, and this ends
         at once. So it does if the disk fails or is full, and the node is then down until `revive`.
-        Otherwise the node stays up with the role `exited`, until a restart or start_again()."""
+        Otherwise the node stays up with the role `exited`, until a restart or start_server()."""
         signal.signal(signal.SIGTERM, self._stop)
         if not self.autostart:
             _EXITED.set()
-            self._wait_until(lambda: WANTED)
+            self._wait_until(lambda: START_REQUESTED)
 
         while True:
             self._wait_until(lambda: not SPARE)
@@ -131,12 +131,12 @@ class Server:
             log_offset = _log_size()
             status = self._run_once()
             if not self._is_stopping and not WAS_READY:
-                self._raise_refusal()
+                self._raise_config_error()
             if self._is_stopping or not WAS_READY:
                 return status
 
-            was_told_to = status in (0, 128 + signal.SIGKILL, 128 + signal.SIGTERM)
-            reason = "" if was_told_to else fatal_line(attempt(_log_since, log_offset) or "")
+            was_requested = status in (0, 128 + signal.SIGKILL, 128 + signal.SIGTERM)
+            reason = "" if was_requested else fatal_line(attempt(_log_since, log_offset) or "")
             if not _disk_works():
                 log(reason)  # ringleader quotes the last line of a node that has ended
                 return status
@@ -145,8 +145,8 @@ class Server:
             log(f"The server has exited with {status}.")
             _EXITED.set()
             restarts = RESTART_RULES[self.restart](status) and status not in self.final_statuses
-            self._wait_until(lambda: WANTED, 1 if restarts else math.inf)
-            self._wait_until(lambda: WANTED or not _STOPPED)
+            self._wait_until(lambda: START_REQUESTED, 1 if restarts else math.inf)
+            self._wait_until(lambda: START_REQUESTED or not _STOPPED)
 
     def _wait_until(self, condition: Callable[[], object], timeout_s: float = math.inf) -> None:
         wait_until(lambda: self._is_stopping or condition(), timeout_s)
@@ -163,7 +163,7 @@ class Server:
             return 0
 
         keywords: dict[str, Any] = {"start_new_session": bool(self.stop_signal), **self.popen}
-        if self.on_line or self.refusal:
+        if self.on_line or self.config_error:
             keywords.update(stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
         self._process = process = subprocess.Popen(command, text=True, errors="replace", **keywords)
         reader = threading.Thread(target=self._read, args=[process.stdout or ()], daemon=True)
@@ -171,7 +171,7 @@ class Server:
 
         write_lines(_PID_FILE, [process.pid])
         _EXITED.clear()
-        WANTED.clear()
+        START_REQUESTED.clear()
         if self.on_start:
             self.on_start(process)
 
@@ -189,9 +189,9 @@ class Server:
             if self.on_line:
                 self.on_line(line)
 
-    def _raise_refusal(self) -> None:
-        if self.refusal:
-            raise_refusal(self.refusal, "".join(self._first_lines), self.settings)
+    def _raise_config_error(self) -> None:
+        if self.config_error:
+            raise_config_error(self.config_error, "".join(self._first_lines), self.settings)
 
 
 def has_exited() -> bool:
@@ -223,11 +223,11 @@ def stop_server(limit_s: float = 90) -> None:
         raise Failed("the server has not stopped")
 
 
-def start_again() -> None:
+def start_server() -> None:
     """Starts this node's Server again, now or as soon as it has exited."""
-    WANTED.set()
-    if not wait_until(lambda: not WANTED, 30):
-        WANTED.clear()
+    START_REQUESTED.set()
+    if not wait_until(lambda: not START_REQUESTED, 30):
+        START_REQUESTED.clear()
         raise Failed("the server has not been started again")
 
 

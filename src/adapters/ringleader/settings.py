@@ -9,20 +9,20 @@ Tree = dict[str, Any]  # nested settings, as from YAML
 _SECONDS = {"us": 1e-6, "ms": 1e-3, "s": 1, "sec": 1, "m": 60, "min": 60, "h": 3600, "d": 86400}
 
 
-def flattened(settings: Mapping[str, Any], prefix: str = "") -> Tree:
+def flatten(settings: Mapping[str, Any], prefix: str = "") -> Tree:
     """Returns nested settings by names with dots."""
     result: Tree = {}
     for key, value in settings.items():
         name = f"{prefix}{key}"
-        result |= flattened(value, f"{name}.") if isinstance(value, Mapping) else {name: value}
+        result |= flatten(value, f"{name}.") if isinstance(value, Mapping) else {name: value}
     return result
 
 
-def without_values(message: str, settings: Mapping[str, Any]) -> str:
+def redact_values(message: str, settings: Mapping[str, Any]) -> str:
     """Returns a server's message with the names of these settings in place of their values, where
     these stand in quotes, in brackets, after a colon or an equals sign, or at the end."""
     names: dict[str, list[str]] = {}
-    for name, value in flattened(settings).items():
+    for name, value in flatten(settings).items():
         if str(value):
             names.setdefault(str(value), []).append(name)
     if not names:
@@ -37,14 +37,14 @@ def without_values(message: str, settings: Mapping[str, Any]) -> str:
     return re.sub(f"{enclosed}|{bare}", replacement, message)
 
 
-def merged(*trees: Mapping[str, Any]) -> Tree:
+def merge(*trees: Mapping[str, Any]) -> Tree:
     """Returns all these nested settings in one. A later value wins."""
     result: Tree = {}
     for tree in trees:
         for key, value in tree.items():
             if isinstance(value, Mapping):
                 earlier = result.get(key)
-                value = merged(earlier if isinstance(earlier, Mapping) else {}, value)
+                value = merge(earlier if isinstance(earlier, Mapping) else {}, value)
             result[key] = value
     return result
 
@@ -56,7 +56,7 @@ def seconds(value: object, unit_s: float = 1) -> float:
     return sum(float(count) * (_SECONDS.get(unit, 0) if unit else unit_s) for count, unit in parts)
 
 
-def typed(text: str) -> Any:
+def parse_value(text: str) -> Any:
     """Returns a value that is JSON, such as 3 or true, parsed, and any other as it is."""
     try:
         return json.loads(text)
@@ -64,7 +64,7 @@ def typed(text: str) -> Any:
         return text
 
 
-def picked(settings: Mapping[str, Any], names: Iterable[str]) -> dict[str, Any]:
+def pick(settings: Mapping[str, Any], names: Iterable[str]) -> dict[str, Any]:
     """Returns the settings with these names, in the order of the names, as far as they exist."""
     return {name: settings[name] for name in names if name in settings}
 

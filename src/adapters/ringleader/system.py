@@ -9,14 +9,14 @@ from typing import Any, TypeVar
 from ringleader import haproxy
 from ringleader.assignment import Assignment, FileKind
 from ringleader.client import Client
-from ringleader.config import ConfigFile, Reason, read_files, secrets_in
+from ringleader.config import ConfigFile, Reason, find_secrets, read_files
 from ringleader.errors import Refused, UsageError, wait_until
 from ringleader.library import Library
 from ringleader.node import NODE
 from ringleader.options import Option, parse_words
-from ringleader.programs import UPGRADED, find_folders, holds, put_on_path
+from ringleader.programs import UPGRADED, contains_program, find_folders, put_on_path
 from ringleader.proxy import Proxy, UserProxy
-from ringleader.server import has_exited, start_again
+from ringleader.server import has_exited, start_server
 
 Action = TypeVar("Action", bound=Callable[..., str])
 
@@ -59,11 +59,11 @@ class Cost:
 
 
 @dataclass(frozen=True)
-class Remedies:
+class Advice:
     """The advice that follows each kind of failure. That for applications is whole sentences.
 
     The rest is clauses, separated by "; ". To avoid recommending what is already in force, a
-    clause may end in conditions on read_settings() and given_settings(), such as ` [fsync=off|no]`
+    clause may end in conditions on read_settings() and configured_settings(), such as ` [fsync=off|no]`
     or ` [fsync!=on]`. A setting that they do not report has the empty value."""
 
     lost_writes: str = ""
@@ -91,7 +91,7 @@ class System(ABC):
     program_names: Sequence[str] = ()
     config_kinds: Sequence[FileKind] = ()  # that --config takes; the first that matches applies
     settings: Mapping[str, object] = {}  # as if they were given on the command line
-    remedies = Remedies()
+    advice = Advice()
 
     # Where the system's manual requires an operator: the action for each fault of `survey`, as in
     # {"wipe": "replace"}. It runs right after the repair, on each node that the fault targeted.
@@ -111,7 +111,7 @@ class System(ABC):
     preempts = False  # a preferred node takes the leadership back when it returns
     has_durable_terms = True  # a Role's term never falls, and has one leader
     overlap_s: float = 0  # how long two leaders may overlap, if that is to be limited
-    has_short_timeouts = True  # it heeds `node.SHORT`
+    has_short_timeouts = True  # it heeds `node.USE_SHORT_TIMEOUTS`
 
     # For the dashboard's countdown, if all nodes wait a fixed time after the leader falls silent.
     detector = ""  # who waits: "Sentinel"
@@ -130,7 +130,7 @@ class System(ABC):
     # Its clients.
     driver: Library | str = ""  # what client() uses, which is told beside each downtime
     client_timeout_s: float = 1
-    has_outside_client = True
+    has_external_client = True
     has_lookup = False
     stores_data = True
 
@@ -141,12 +141,12 @@ class System(ABC):
     def __init__(self, words: Sequence[str] = ()) -> None:
         """Takes the words after the system's name. Those that are no declared option are settings
         of the server, and go into `overrides`. Raises UsageError."""
-        given = parse_words(words)
-        for name, value in given.items():
-            if secrets_in(name, value):
+        arguments = parse_words(words)
+        for name, value in arguments.items():
+            if find_secrets(name, value):
                 raise UsageError(f"{name} would stand in each report: give it in a file, --config")
 
-        self.overrides = {name: str(value) for name, value in self.settings.items()} | given
+        self.overrides = {name: str(value) for name, value in self.settings.items()} | arguments
         self.option_values: dict[str, Any] = {
             option.name: option.parse(self.overrides.pop(option.name))
             for option in self.options()
@@ -157,7 +157,7 @@ class System(ABC):
         self.config_files = [file for file in files if file not in proxy_files]
         self.config = Assignment(self.config_files, self.config_kinds)
         self.user_proxy = self._read_proxy(proxy_files) if proxy_files else None
-        self.in_force: Mapping[str, object] = {}  # see failover_s()
+        self.effective_settings: Mapping[str, object] = {}  # see failover_s()
 
         self._old_folders, self._new_folders = (
             find_folders(option, self.option_values[option], self.program_names)
@@ -175,9 +175,9 @@ class System(ABC):
             )
         return UserProxy(files, self.proxy, self.ports, self.config.names_of)
 
-    def entry_port(self, usual: int) -> int:
+    def entry_port(self, default: int) -> int:
         """Returns the port of {host} in variables(), which the user's proxy may have changed."""
-        return self.user_proxy.port if self.user_proxy else usual
+        return self.user_proxy.port if self.user_proxy else default
 
     def use_programs(self, upgraded: bool) -> None:
         """Sets `program_folders` to those of `programs`, after those of `upgrade-to` if upgraded.
@@ -188,17 +188,22 @@ class System(ABC):
     def choose_program(self, *names: str) -> str:
         """For a program with several names: returns the one that the first of `program_folders`
         holds, or else the first name."""
-        held = (name for folder in self.program_folders for name in names if holds(folder, name))
-        return next(held, names[0])
+        found = (
+            name
+            for folder in self.program_folders
+            for name in names
+            if contains_program(folder, name)
+        )
+        return next(found, names[0])
 
-    def list_defaults(self, names: Iterable[str], given: Iterable[str] = ()) -> None:
+    def list_defaults(self, names: Iterable[str], configured: Iterable[str] = ()) -> None:
         """Tells a user who has given files that these settings have values of ours in place of the
         server's defaults, unless they are among `given`. It is for all that bear on the cluster."""
         changed = (change.name for file in self.config_files for change in file.changes)
-        known = {*given, *changed, *self.overrides}
+        known = {*configured, *changed, *self.overrides}
         for name in names:
             if self.config_files and name not in known:
-                self.config_files[0].replace(name, Reason.UNSET)
+                self.config_files[0].mark_replaced(name, Reason.UNSET)
 
     # ---- on no node ----
 
@@ -213,7 +218,7 @@ class System(ABC):
 
     def failover_s(self) -> float:
         """Returns about how long a failover takes. It is called again on each running node, with
-        the result of read_settings() in `in_force`, which wins over what the server was given."""
+        the result of read_settings() in `effective_settings`, which wins over what the server was given."""
         return 10
 
     def retry_s(self) -> float:
@@ -279,7 +284,7 @@ class System(ABC):
         So it should omit what is merely a node's identity or role."""
         return {}
 
-    def given_settings(self) -> Mapping[str, object]:
+    def configured_settings(self) -> Mapping[str, object]:
         """Returns such settings as the server was given them, in the units of read_settings(). One
         that is not read is reported as not confirmed, and one that differs as overridden."""
         return {}
@@ -295,7 +300,7 @@ class System(ABC):
     def restart_server(self) -> None:
         """Carries out `revive` after `crash-server` or `stop-server`."""
         if wait_until(has_exited, timeout_s=2):
-            start_again()
+            start_server()
 
     def restart_manager(self) -> int:
         """Does the same for the manager. See server.run_manager()."""

@@ -81,5 +81,7 @@ def help_text(system: System) -> str:
 
 def subclass(system: System) -> str:
     """Returns the file that `ringleader new` writes."""
-    kind = type(system)
-    return _SUBCLASS.format(module=kind.__module__, name=kind.__name__, title=system.title)
+    system_class = type(system)
+    return _SUBCLASS.format(
+        module=system_class.__module__, name=system_class.__name__, title=system.title
+    )

@@ -11,8 +11,8 @@ from typing import NoReturn
 
 from ringleader import description, usage
 from ringleader.client import Client
-from ringleader.errors import Failed, Refused, UsageError, attempt, failures, reason_of
-from ringleader.node import KIND, NODE, SPARE, WAS_READY, Mark, log
+from ringleader.errors import Failed, Refused, UsageError, attempt, error_message, failures
+from ringleader.node import KIND, NODE, SPARE, WAS_READY, Marker, log
 from ringleader.options import parse_words
 from ringleader.server import exit_report
 from ringleader.settings import seconds
@@ -26,51 +26,51 @@ _BOOLEANS = {"yes": "1", "on": "1", "true": "1", "no": "0", "off": "0", "false":
 
 def report_roles(role: Callable[[], object], can_fail_over: Callable[[], bool]) -> NoReturn:
     """In each of its lives, the node is `starting` until role() first answers."""
-    has_lived = Mark(f"has-lived-{NODE}")
-    is_complete = bool(has_lived or WAS_READY)
-    has_lived.set()
-    has_answered = False
+    has_started = Marker(f"has-lived-{NODE}")
+    is_complete = bool(has_started or WAS_READY)
+    has_started.set()
+    has_responded = False
 
     while True:
         is_complete = is_complete or bool(SPARE or attempt(can_fail_over))
         line = "spare" if SPARE else attempt(role) if is_complete else None
-        if line and not has_answered:
-            has_answered = True
+        if line and not has_responded:
+            has_responded = True
             WAS_READY.set()
 
-        print(line or exit_report() or ("unknown" if has_answered else "starting"))
+        print(line or exit_report() or ("unknown" if has_responded else "starting"))
         time.sleep(0.2)
 
 
-def answer_writes(client: Client) -> None:
+def serve_writes(client: Client) -> None:
     """The log gets each kind of failure once, until a write succeeds again."""
-    has_begun = bool(WAS_READY)  # while the cluster starts, failures are no news
-    told: set[str] = set()
+    was_ready = bool(WAS_READY)  # while the cluster starts, failures are no news
+    logged: set[str] = set()
 
     for line in sys.stdin:
         try:
             node = client.write(int(line))
         except failures() as error:
             print("no" if isinstance(error, Refused) else "unknown")
-            kind = "".join(filter(str.isalpha, reason_of(error)))
-            if has_begun and kind not in told:
-                told.add(kind)
-                log(f"client: a write fails: {reason_of(error)}")
+            kind = "".join(filter(str.isalpha, error_message(error)))
+            if was_ready and kind not in logged:
+                logged.add(kind)
+                log(f"client: a write fails: {error_message(error)}")
         else:
             print(f"yes {node}" if node else "yes")
-            if told:
+            if logged:
                 log("client: writes succeed again")
-            has_begun, told = True, set()
+            was_ready, logged = True, set()
 
 
-def answer_lookups(client: Client) -> None:
+def serve_lookups(client: Client) -> None:
     for line in sys.stdin:
         try:
-            is_there, node = client.lookup(int(line))
+            is_found, node = client.lookup(int(line))
         except failures():
             print("unknown")
         else:
-            print(("found" if is_there else "missing") + (f" {node}" if node else ""))
+            print(("found" if is_found else "missing") + (f" {node}" if node else ""))
 
 
 def print_numbers(numbers: Iterable[int]) -> None:
@@ -91,9 +91,9 @@ def _setting_text(value: object) -> str:
     return str(value).lower() if isinstance(value, bool) else " ".join(str(value).split())
 
 
-def is_overridden(given: str, read: str) -> bool:
+def is_overridden(configured: str, effective: str) -> bool:
     """Tells whether two values certainly differ. Others may only be written in different ways."""
-    values = [_BOOLEANS.get(text.lower(), text.lower()) for text in (given, read)]
+    values = [_BOOLEANS.get(text.lower(), text.lower()) for text in (configured, effective)]
     if all(re.fullmatch(r"-?\d+(\.\d+)?", value) for value in values):
         return float(values[0]) != float(values[1])
     if all(re.fullmatch(r"(\d+(\.\d+)?(ms|s))+", value) for value in values):
@@ -108,17 +108,19 @@ def print_settings(system: System) -> None:
 
     print(f"version {attempt(system.running_version) or system.version()}")
     try:
-        system.in_force = system.read_settings()
+        system.effective_settings = system.read_settings()
     except failures() as error:
-        log(f"The server does not report its settings: {reason_of(error)}")
+        log(f"The server does not report its settings: {error_message(error)}")
 
-    given = {name: _setting_text(value) for name, value in system.given_settings().items()}
-    read = {name: _setting_text(value) for name, value in system.in_force.items()}
-    for name, text in read.items():
+    configured = {
+        name: _setting_text(value) for name, value in system.configured_settings().items()
+    }
+    effective = {name: _setting_text(value) for name, value in system.effective_settings.items()}
+    for name, text in effective.items():
         print(f"read {name}={text}")
-    for name, text in given.items():
-        if name not in read or is_overridden(text, read[name]):
-            print(f"{'overridden' if name in read else 'given'} {name}={text}")
+    for name, text in configured.items():
+        if name not in effective or is_overridden(text, effective[name]):
+            print(f"{'overridden' if name in effective else 'given'} {name}={text}")
 
     if system.defines("failover_s"):
         print(f"derived failover={description.whole_seconds(system.failover_s())}")
@@ -138,7 +140,9 @@ def print_version(system: System) -> None:
         try:
             versions.append(system.version())
         except failures() as error:
-            raise UsageError(f"the programs of upgrade-to do not run: {reason_of(error)}") from None
+            raise UsageError(
+                f"the programs of upgrade-to do not run: {error_message(error)}"
+            ) from None
         system.check_upgrade(*versions)
     print("\n".join(versions))
 
@@ -148,17 +152,17 @@ def start(system: System) -> int:
     return system.start()
 
 
-def choose_interpreter(kind: type[System], words: Sequence[str]) -> None:
+def choose_interpreter(system_class: type[System], words: Sequence[str]) -> None:
     """If this Python lacks a library, hands over to one that has them all: that of the folder in
     the system's `install` or of `programs`, or the one for the distribution's packages."""
-    if all(library.is_installed() for library in kind.libraries):
+    if all(library.is_installed() for library in system_class.libraries):
         return
 
-    packages = [library.package for library in kind.libraries]
+    packages = [library.package for library in system_class.libraries]
     probe = f"from importlib.util import find_spec; exit(not all(map(find_spec, {packages})))"
-    given = filter(None, parse_words(words).get("programs", "").split(":"))
-    roots = (folder.rstrip("/").removesuffix("/bin") for folder in given)
-    for folder in *re.findall(r" -p (\S+)", kind.install), *roots, "/usr":
+    folders = filter(None, parse_words(words).get("programs", "").split(":"))
+    roots = (folder.rstrip("/").removesuffix("/bin") for folder in folders)
+    for folder in *re.findall(r" -p (\S+)", system_class.install), *roots, "/usr":
         python = os.path.abspath(os.path.expanduser(f"{folder}/bin/python3"))
         if python == sys.executable or not os.path.exists(python):
             continue
@@ -166,10 +170,10 @@ def choose_interpreter(kind: type[System], words: Sequence[str]) -> None:
             os.execv(python, [python, *sys.orig_argv[1:]])
 
 
-def verbs_of(system: System) -> dict[str, Callable[[], int | None]]:
+def verb_handlers(system: System) -> dict[str, Callable[[], int | None]]:
     """Returns the verbs that ringleader itself calls. Each returns an exit status, or None."""
     verbs: dict[str, Callable[[], int | None]] = {
-        "describe": lambda: print(description.head(system)),
+        "describe": lambda: print(description.header(system)),
         "help": lambda: print(usage.help_text(system)),
         "new": lambda: print(usage.subclass(system), end=""),
         "version": lambda: print_version(system),
@@ -179,8 +183,8 @@ def verbs_of(system: System) -> dict[str, Callable[[], int | None]]:
         "after-start": system.after_start,
         "state": lambda: report_roles(system.role, system.can_fail_over),
         "settings": lambda: print_settings(system),
-        "write": lambda: answer_writes(system.client()),
-        "lookup": lambda: answer_lookups(system.client()),
+        "write": lambda: serve_writes(system.client()),
+        "lookup": lambda: serve_lookups(system.client()),
         "read": lambda: print_numbers(system.client().read()),
         "replica": lambda: print_replica(system),
         "server": system.restart_server,
@@ -188,14 +192,16 @@ def verbs_of(system: System) -> dict[str, Callable[[], int | None]]:
     }
     if KIND == "proxy" and (proxy := system.user_proxy or system.proxy):
         verbs["start"] = proxy.run
-        verbs["state"] = lambda: report_roles(lambda: proxy.listens() and "proxy", proxy.is_ready)
+        verbs["state"] = lambda: report_roles(
+            lambda: proxy.is_listening() and "proxy", proxy.is_ready
+        )
         verbs["settings"] = lambda: None
         del verbs["server"], verbs["manager"]
     return verbs
 
 
 def call(system: System, verb: str) -> int:
-    if function := verbs_of(system).get(verb):
+    if function := verb_handlers(system).get(verb):
         return function() or 0
     if KIND == "proxy":
         raise Refused(f"{NODE} is a proxy, and has no action {verb}")
@@ -206,7 +212,7 @@ def call(system: System, verb: str) -> int:
     return 0
 
 
-def run(kind: type[System], verb: str, words: Sequence[str]) -> int:
+def run(system_class: type[System], verb: str, words: Sequence[str]) -> int:
     """Returns the exit status. If the verb fails, the last line on stderr says why."""
     # The verbs of a node share its log. Unbuffered, a line would go there in several pieces.
     for stream in sys.stdout, sys.stderr:
@@ -214,22 +220,22 @@ def run(kind: type[System], verb: str, words: Sequence[str]) -> int:
             stream.reconfigure(write_through=False, line_buffering=True, errors="surrogateescape")
 
     if verb == "describe":
-        choose_interpreter(kind, words)
+        choose_interpreter(system_class, words)
 
     try:
-        return call(kind(words), verb)
+        return call(system_class(words), verb)
     except ModuleNotFoundError as error:
-        log(f"the Python module {error.name} is not installed: {kind.install}")
+        log(f"the Python module {error.name} is not installed: {system_class.install}")
         return EXIT_USAGE
     except UsageError as error:
-        log(reason_of(error))
+        log(error_message(error))
         return EXIT_USAGE
     except failures() as error:
-        log(reason_of(error))
+        log(error_message(error))
         return EXIT_FAILURE
 
 
-def main(kind: type[System], arguments: Sequence[str] | None = None) -> NoReturn:
+def main(system_class: type[System], arguments: Sequence[str] | None = None) -> NoReturn:
     """Runs the verb on the command line for a System subclass, and exits."""
     verb, *words = arguments or sys.argv[1:] or ["help"]
-    sys.exit(run(kind, verb, words))
+    sys.exit(run(system_class, verb, words))

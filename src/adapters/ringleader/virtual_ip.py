@@ -6,12 +6,12 @@ from pathlib import Path
 
 from ringleader import virtual_ip_service
 from ringleader.errors import UsageError, wait_until
-from ringleader.network import listens
+from ringleader.network import is_listening
 from ringleader.virtual_ip_service import ADDRESS, PORT
 
 INTERFACE = "eth0"
 PREFIX_BITS = 24
-MOST_ADDRESSES = 100
+MAX_ADDRESSES = 100
 
 SERVICE = [sys.executable, "-I", virtual_ip_service.__file__]
 _SOCKET = f":{PORT:04X}"
@@ -20,8 +20,8 @@ SERVICE_CHECK = f"/bin/grep -q {_SOCKET} /proc/net/udp"  # service_runs() as a c
 
 def virtual_address(index: int) -> str:
     """Returns the address that replaces one of the user's. That of index 0 is ADDRESS."""
-    if index >= MOST_ADDRESSES:
-        raise UsageError(f"there is room for only {MOST_ADDRESSES} virtual addresses")
+    if index >= MAX_ADDRESSES:
+        raise UsageError(f"there is room for only {MAX_ADDRESSES} virtual addresses")
     network, _, host = ADDRESS.rpartition(".")
     return f"{network}.{int(host) - index}"
 
@@ -36,4 +36,4 @@ def service_runs() -> bool:
 
 def start_service() -> None:
     service = subprocess.Popen(SERVICE)
-    wait_until(lambda: service.poll() is not None or listens("127.0.0.1", PORT), every_s=0.03)
+    wait_until(lambda: service.poll() is not None or is_listening("127.0.0.1", PORT), every_s=0.03)

@@ -5,11 +5,11 @@ import fcntl
 import threading
 
 from ringleader import Role, System, main
-from ringleader.node import RUN_DIR, SHARED_DIR, Mark
+from ringleader.node import RUN_DIR, SHARED_DIR, Marker
 from ringleader.process import output
 from ringleader.server import Server
 
-LEADS = Mark("leads", RUN_DIR)
+LEADS = Marker("leads", RUN_DIR)
 VERSION = RUN_DIR / "version"  # its server writes this
 MINIMUM_TTL_S = 3
 
@@ -27,13 +27,13 @@ class Releases(System):
         return VERSION.read_text().strip()
 
     def failover_s(self):
-        return int(self.in_force.get("ttl", self.given_settings()["ttl"]))
+        return int(self.effective_settings.get("ttl", self.configured_settings()["ttl"]))
 
-    def given_settings(self):
+    def configured_settings(self):
         return {"ttl": self.overrides.get("ttl", MINIMUM_TTL_S)}
 
     def read_settings(self):
-        return {"ttl": max(int(self.given_settings()["ttl"]), MINIMUM_TTL_S)}
+        return {"ttl": max(int(self.configured_settings()["ttl"]), MINIMUM_TTL_S)}
 
     def start(self):
         threading.Thread(target=self.campaign, daemon=True).start()

@@ -38,20 +38,20 @@ class _Parser:
     def _error(self, problem: str) -> UsageError:
         return self._file.error(problem, self._file.text.count("\n", 0, self._position) + 1)
 
-    def _take(self, pattern: re.Pattern[str]) -> re.Match[str] | None:
+    def _consume(self, pattern: re.Pattern[str]) -> re.Match[str] | None:
         if match := pattern.match(self._file.text, self._position):
             self._position = match.end()
         return match
 
-    def _passes(self, sign: str) -> bool:
+    def _accept(self, sign: str) -> bool:
         """Takes the sign if it comes next. "" is the end of the file."""
-        self._take(_GAP)
+        self._consume(_GAP)
         is_next = self._file.text[self._position : self._position + 1] == sign
         self._position += len(sign) * is_next
         return is_next
 
     def _word(self, pattern: re.Pattern[str], expected: str) -> str:
-        if not (match := self._take(pattern)):
+        if not (match := self._consume(pattern)):
             raise self._error(f"expected {expected}")
         if match[0][0] != '"':
             return match[0][1:-1] if match[0][0] == "'" else Bare(match[0])
@@ -62,29 +62,29 @@ class _Parser:
             raise self._error("this string has an unknown escape") from None
 
     def _value(self) -> Any:
-        if self._passes("{"):
+        if self._accept("{"):
             return self._block("}")
-        if self._passes("["):
+        if self._accept("["):
             values = []
-            while not self._passes("]"):
+            while not self._accept("]"):
                 values.append(self._value())
             return values
 
-        heredoc = self._take(_HEREDOC)
+        heredoc = self._consume(_HEREDOC)
         return heredoc[2] if heredoc else self._word(_SCALAR, "a value")
 
     def _block(self, end: str) -> Block:
         block = Block()
-        while not self._passes(end):
+        while not self._accept(end):
             name = self._word(_NAME, "the name of a setting" + (f", or {end}" if end else ""))
-            label = self._take(_LABEL)
-            self._take(_ASSIGNMENT)
+            label = self._consume(_LABEL)
+            self._consume(_ASSIGNMENT)
             value = self._value()
             block.append((name, Block([(label[1].strip('"'), value)]) if label else value))
         return block
 
-    def whole(self) -> Block:
-        in_braces = self._block("}") if self._passes("{") else []
+    def parse(self) -> Block:
+        in_braces = self._block("}") if self._accept("{") else []
         return Block(in_braces + self._block(""))
 
 
@@ -101,18 +101,18 @@ def _top_level_names(text: str) -> Iterator[str]:
             expects_name = False
 
 
-def has_settings(file: ConfigFile, own: str, common: str) -> bool:
+def has_settings(file: ConfigFile, distinctive: str, common: str) -> bool:
     """Recognizes a file by the names at its top level, given as regular expressions: it has one of
     a program's `own`, or mostly such that are `common` to it and others. Variables do not count."""
     names = [name for name in _top_level_names(file.text) if f"${name}" not in file.text]
     known = [name for name in names if re.fullmatch(common, name, re.IGNORECASE)]
     others = [name for name in names if name not in known and not name.isupper()]
-    has_own = any(re.fullmatch(own, name, re.IGNORECASE) for name in names)
-    return (has_own or len(known) > len(others)) and not _YAML_SECTION.search(file.text)
+    has_distinctive = any(re.fullmatch(distinctive, name, re.IGNORECASE) for name in names)
+    return (has_distinctive or len(known) > len(others)) and not _YAML_SECTION.search(file.text)
 
 
 def parse_blocks(file: ConfigFile) -> Block:
     try:
-        return _Parser(file).whole()
+        return _Parser(file).parse()
     except RecursionError:
         raise file.error("its blocks are nested too deeply") from None

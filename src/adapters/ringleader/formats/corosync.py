@@ -6,11 +6,11 @@ from dataclasses import dataclass, field
 from itertools import groupby
 
 from ringleader.assignment import FileKind, Member
-from ringleader.config import ConfigFile, Reason, Rules, own_host
+from ringleader.config import ConfigFile, Reason, Rules, specific_host
 
 Settings = dict[str, str]
 
-DEEPEST_SECTION = 5
+MAX_DEPTH = 5
 
 RULES = Rules(
     replaced={
@@ -19,7 +19,7 @@ RULES = Rules(
         Reason.CERTIFICATE: "quorum.device.net.tls",
         Reason.PROCESS: "logging system",
     },
-    left_out={
+    dropped={
         Reason.ADDRESS: "*addr *.mcastport *.port *.broadcast *.force_ip_version "
         "*.ringnumber totem.nodeid totem.rrp_* totem.netmtu totem.knet_mtu nozzle",
         Reason.CERTIFICATE: "totem.secauth totem.crypto_* totem.key* *.nss_db_dir",
@@ -47,7 +47,7 @@ def _sections(file: ConfigFile) -> list[tuple[str, Settings]]:
     for number, line in file.lines():
         name, colon, value = line.partition(":")
         prefix, settings = opened[-1]
-        if "{" in name and len(opened) < DEEPEST_SECTION:
+        if "{" in name and len(opened) < MAX_DEPTH:
             sections.append((f"{prefix}{name.partition('{')[0].strip()}.", {}))
             opened.append(sections[-1])
         elif line.startswith("}") and len(opened) > 1:
@@ -65,16 +65,16 @@ def _sections(file: ConfigFile) -> list[tuple[str, Settings]]:
 def read(file: ConfigFile) -> Corosync:
     result = Corosync()
     for prefix, settings in _sections(file):
-        if not file.keeps(prefix.partition(".")[0], None, RULES):
+        if not file.accepts(prefix.partition(".")[0], None, RULES):
             continue
 
         if prefix == "nodelist.node.":
             result.names.append(settings.get("name", settings.get("ring0_addr", "")))
-            result.nodes.append(file.kept(settings, RULES, prefix))
+            result.nodes.append(file.filter(settings, RULES, prefix))
         elif settings.get("linknumber", settings.get("ringnumber", "0")) != "0":
-            file.leave_out("totem.interface (further links)", Reason.ADDRESS)
+            file.mark_dropped("totem.interface (further links)", Reason.ADDRESS)
         else:
-            kept = file.kept(settings, RULES, prefix)
+            kept = file.filter(settings, RULES, prefix)
             result.settings |= {prefix + name: value for name, value in kept.items()}
     return result
 
@@ -93,7 +93,7 @@ def lines(settings: Mapping[str, object]) -> Iterator[str]:
 def _address(file: ConfigFile) -> dict[str, str]:
     """Only the files of Corosync 1 and 2 can show their node. Later ones are the same on all."""
     hosts = (settings.get("bindnetaddr") for _, settings in _sections(file))
-    return {"bindnetaddr": " ".join(filter(None, map(own_host, hosts)))}
+    return {"bindnetaddr": " ".join(filter(None, map(specific_host, hosts)))}
 
 
 def _members(file: ConfigFile) -> list[Member]:

@@ -6,7 +6,7 @@ from collections.abc import Callable
 from dataclasses import replace
 
 from ringleader.assignment import FileKind, Member
-from ringleader.config import ConfigFile, Reason, Rules, own_host, own_name
+from ringleader.config import ConfigFile, Reason, Rules, literal_name, specific_host
 from ringleader.errors import UsageError
 from ringleader.options import parse_flags
 from ringleader.settings import Tree
@@ -19,7 +19,7 @@ RULES = Rules(
         Reason.PATH: "data-dir",
         Reason.ACCESS: "enable-grpc-gateway",
     },
-    left_out={
+    dropped={
         Reason.ADDRESS: "listen-*",
         Reason.SERVICE: "*distributed-tracing*",
         Reason.PEERS: "discovery* force-new-cluster",
@@ -34,7 +34,7 @@ PEER_URLS = "initial-advertise-peer-urls"
 
 _FLAG_VARIABLES = ("DAEMON_ARGS", "ETCD_OPTS")
 # etcd ignores names that it does not know, and so would accept the file of any program.
-_OWN_NAME = re.compile(
+_DISTINCTIVE_NAME = re.compile(
     r"(listen|initial|advertise|snapshot|quota|auto-compaction|backend|grpc-keepalive|peer"
     r"|experimental|discovery)-[a-z-]+|(data|wal)-dir|client-(transport-security|cert-auth)"
     r"|max-(snapshots|wals|request-bytes|txn-ops|learners)|enable-(v2|pprof|grpc-gateway)"
@@ -55,7 +55,9 @@ def _is_environment(file: ConfigFile) -> bool:
     """A variable such as ETCD_IMAGE is only for Compose, so it does not count."""
     names = re.findall(r"(?m)^[ \t]*(?:export +)?(ETCD_\w+|DAEMON_ARGS) *=", file.text)
     flags = map(_flag_of, names)
-    is_known = any(_OWN_NAME.fullmatch(flag) or _COMMON_NAME.fullmatch(flag) for flag in flags)
+    is_known = any(
+        _DISTINCTIVE_NAME.fullmatch(flag) or _COMMON_NAME.fullmatch(flag) for flag in flags
+    )
     is_manifest = re.search(r"(?m)^[\w.-]+:\s*$", file.text)
     return (is_known or any(name in _FLAG_VARIABLES for name in names)) and not is_manifest
 
@@ -66,7 +68,7 @@ def _is_yaml(file: ConfigFile) -> bool:
     except UsageError:
         names = re.findall(r"""(?m)^(?:[{\s]*")?([\w-]+)"?:""", file.text)
     is_common = bool(names) and all(map(_COMMON_NAME.fullmatch, names))
-    return is_common or any(map(_OWN_NAME.fullmatch, names))
+    return is_common or any(map(_DISTINCTIVE_NAME.fullmatch, names))
 
 
 def _variables(file: ConfigFile) -> dict[str, str]:
@@ -102,40 +104,43 @@ def _parse_yaml(file: ConfigFile) -> Tree:
     return {str(name): value for name, value in file.yaml().items() if value is not None}
 
 
-def kept_variables(file: ConfigFile) -> Tree:
+def filter_variables(file: ConfigFile) -> Tree:
     for name in _variables(file):
         if not name.startswith("ETCD_") and name not in _FLAG_VARIABLES:
-            file.leave_out(name, Reason.PROCESS)
-    return _kept(file, _parse_environment(file))
+            file.mark_dropped(name, Reason.PROCESS)
+    return _filter(file, _parse_environment(file))
 
 
-def kept_yaml(file: ConfigFile) -> Tree:
-    return _kept(file, _parse_yaml(file))
+def filter_yaml(file: ConfigFile) -> Tree:
+    return _filter(file, _parse_yaml(file))
 
 
-def _kept(file: ConfigFile, settings: Tree) -> Tree:
+def _filter(file: ConfigFile, settings: Tree) -> Tree:
     if settings.get("proxy") in ("on", "readonly"):
         raise file.error("this is the file of a proxy; give that of a member")
     if "key=" in str(settings.get("auth-token")):
-        file.leave_out("auth-token", Reason.CERTIFICATE)
+        file.mark_dropped("auth-token", Reason.CERTIFICATE)
         del settings["auth-token"]
 
     no_secrets = ("auth-token", "initial-cluster-token")
     tokens = {name: settings.pop(name) for name in no_secrets if name in settings}
-    return file.kept(settings, RULES) | tokens
+    return file.filter(settings, RULES) | tokens
 
 
-def _own_urls(urls: object) -> str:
-    return ",".join(filter(None, map(own_host, own_name(urls).split(","))))
+def _specific_urls(urls: object) -> str:
+    return ",".join(filter(None, map(specific_host, literal_name(urls).split(","))))
 
 
 def _identity(settings: Tree) -> dict[str, str]:
-    return {"name": own_name(settings.get("name")), PEER_URLS: _own_urls(settings.get(PEER_URLS))}
+    return {
+        "name": literal_name(settings.get("name")),
+        PEER_URLS: _specific_urls(settings.get(PEER_URLS)),
+    }
 
 
 def _address(settings: Tree) -> dict[str, str]:
     names = "listen-peer-urls", "advertise-client-urls"
-    return {name: _own_urls(settings.get(name)) for name in names}
+    return {name: _specific_urls(settings.get(name)) for name in names}
 
 
 def _members(settings: Tree) -> list[Member]:

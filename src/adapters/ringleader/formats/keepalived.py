@@ -14,7 +14,7 @@ from ringleader.node import IP, PEERS, address_of
 from ringleader.virtual_ip import INTERFACE, PREFIX_BITS, SERVICE_CHECK, virtual_address
 
 CHECK = f'"{SERVICE_CHECK}"'
-DEEPEST_BLOCK = 10
+MAX_DEPTH = 10
 
 RULES = Rules(
     replaced={
@@ -22,7 +22,7 @@ RULES = Rules(
         Reason.PATH: "vrrp_notify_fifo",
         Reason.PROCESS: "script_user",
     },
-    left_out={
+    dropped={
         Reason.ADDRESS: "static_* virtual_routes virtual_rules track_interface default_interface "
         "linkbeat_* garp_group vrf use_ipvlan native_ipv6 vrrp_mcast_group* mcast_dst_ip",
         Reason.SERVICE: "virtual_server* lvs_* smtp_* notification_email* bfd_instance track_bfd "
@@ -128,7 +128,7 @@ def _parse(file: ConfigFile, host: str) -> Entry:
 
         entry = None
         for word in _WORD.findall(line):
-            if word == "{" and blocks[-1] and len(blocks) < DEEPEST_BLOCK:
+            if word == "{" and blocks[-1] and len(blocks) < MAX_DEPTH:
                 blocks.append([])
                 blocks[-2][-1].block, entry = blocks[-1], None
             elif word == "}" and len(blocks) > 1:
@@ -151,30 +151,30 @@ def _parse(file: ConfigFile, host: str) -> Entry:
 # ---- fitting ----
 
 
-def _fit_lines(file: ConfigFile, parent: Entry, source_ip: str) -> None:
+def _adapt_lines(file: ConfigFile, parent: Entry, source_ip: str) -> None:
     """Makes the changes that depend only on a line's keyword."""
-    ours = {
+    replacement = {
         **dict.fromkeys(_SOURCES, (source_ip, Reason.ADDRESS)),
         "file": (f"/run/track-{PurePath(parent.value).name}", Reason.PATH),
         **({} if file.runs_commands else {"script": (CHECK, Reason.COMMAND)}),
     }
-    parent.block = [entry for entry in parent if file.keeps(entry.name, entry.value, RULES)]
+    parent.block = [entry for entry in parent if file.accepts(entry.name, entry.value, RULES)]
 
     for entry in parent:
-        if entry.name in ours:
-            entry.value, reason = ours[entry.name]
-            file.replace(entry.name, reason)
+        if entry.name in replacement:
+            entry.value, reason = replacement[entry.name]
+            file.mark_replaced(entry.name, reason)
         elif entry.name == "unicast_peer":
             entry.block = [Entry(address_of(peer)) for peer in PEERS] if IP else []
-            file.replace(entry.name, Reason.PEERS)
+            file.mark_replaced(entry.name, Reason.PEERS)
         elif entry.block and entry.name not in _NAME_LISTS:
-            _fit_lines(file, entry, source_ip)
+            _adapt_lines(file, entry, source_ip)
 
 
 def _track_service(file: ConfigFile, root: Entry) -> None:
     """A sandbox gets no events about processes from the kernel, so a script has to look."""
     for tracker in root.all("vrrp_track_process"):
-        file.replace(tracker.name, Reason.COMMAND)
+        file.mark_replaced(tracker.name, Reason.COMMAND)
         tracker.name = "vrrp_script"
         tracker.block = [Entry("script", CHECK), *tracker.all("weight")]
 
@@ -190,31 +190,31 @@ class _Network:
         self.addresses: dict[object, int] = {}
         self._router_ids: dict[tuple[str, int], str] = {}
 
-    def fit(self, file: ConfigFile, root: Entry) -> None:
-        theirs = [instance.get("virtual_router_id") for instance in instances(root)]
+    def adapt(self, file: ConfigFile, root: Entry) -> None:
+        original = [instance.get("virtual_router_id") for instance in instances(root)]
         for index, instance in enumerate(instances(root)):
             instance.set("interface", INTERFACE)
             for addresses in instance.all("virtual_ipaddress", "virtual_ipaddress_excluded"):
-                file.replace(addresses.name, Reason.ADDRESS)
+                file.mark_replaced(addresses.name, Reason.ADDRESS)
                 if addresses.name == "virtual_ipaddress" and any(":" in a.name for a in addresses):
                     instance.set("version", 3)  # IPv6 has implied it
-                ours = dict.fromkeys(self._address(line.name) for line in addresses)
-                addresses.block = list(map(Entry, ours))
+                replacement = dict.fromkeys(self._address(line.name) for line in addresses)
+                addresses.block = list(map(Entry, replacement))
 
-            if earlier := theirs[:index].count(theirs[index]):  # those were on other networks
-                free = set(map(str, range(1, 256))) - {*theirs, *self._router_ids.values()}
-                key = theirs[index], earlier
+            if earlier := original[:index].count(original[index]):  # those were on other networks
+                free = set(map(str, range(1, 256))) - {*original, *self._router_ids.values()}
+                key = original[index], earlier
                 instance.set(
                     "virtual_router_id", self._router_ids.setdefault(key, min(free, default=""))
                 )
-                file.replace("virtual_router_id", Reason.ADDRESS)
+                file.mark_replaced("virtual_router_id", Reason.ADDRESS)
 
     def _address(self, text: str) -> str:
         try:
-            theirs = ipaddress.ip_address(text.strip('"').partition("/")[0])
+            original = ipaddress.ip_address(text.strip('"').partition("/")[0])
         except ValueError:
             return text  # keepalived skips it with a warning
-        index = self.addresses.setdefault(theirs, len(self.addresses))
+        index = self.addresses.setdefault(original, len(self.addresses))
         return f"{virtual_address(index)}/{PREFIX_BITS}"
 
 
@@ -227,7 +227,9 @@ def _main_instance(root: Entry) -> Entry | None:
     return None
 
 
-def _fitted(file: ConfigFile, host: str, network: _Network, source_ip: str) -> tuple[Entry, Entry]:
+def _adapt_file(
+    file: ConfigFile, host: str, network: _Network, source_ip: str
+) -> tuple[Entry, Entry]:
     root = _parse(file, host)
     names = [instance.value for instance in instances(root)]
     advice = "give included files with --config, too"
@@ -242,16 +244,16 @@ def _fitted(file: ConfigFile, host: str, network: _Network, source_ip: str) -> t
         )
 
     if not all(file.parts.values()):
-        file.leave_out("include", Reason.PATH)
-    _fit_lines(file, root, source_ip)
+        file.mark_dropped("include", Reason.PATH)
+    _adapt_lines(file, root, source_ip)
     _track_service(file, root)
-    whose = (
+    expected = (
         "the first address of the first node" if network.addresses else "a valid virtual_ipaddress"
     )
-    network.fit(file, root)
+    network.adapt(file, root)
 
     if not (instance := _main_instance(root)):
-        raise file.error(f"no vrrp_instance has {whose}; {advice}")
+        raise file.error(f"no vrrp_instance has {expected}; {advice}")
     return root, instance
 
 
@@ -261,7 +263,8 @@ def read(
     """Returns what is made of each file, and the main instance, for each of its hosts_of()."""
     network = _Network()
     return {
-        file: [_fitted(file, host, network, source_ip) for host in hosts_of(file)] for file in files
+        file: [_adapt_file(file, host, network, source_ip) for host in hosts_of(file)]
+        for file in files
     }
 
 
@@ -292,7 +295,7 @@ def _address(file: ConfigFile) -> dict[str, str]:
     """The files of a master and of a backup may differ only in the state or the priority."""
     root = _parse(file, hosts_of(file)[0])
     ranks = (
-        f"{one.get('state', 'BACKUP')} {one.get('priority', '100')}" for one in instances(root)
+        f"{item.get('state', 'BACKUP')} {item.get('priority', '100')}" for item in instances(root)
     )
     return {
         "router_id": " ".join(block.get("router_id") for block in root.all("global_defs")),
@@ -311,15 +314,15 @@ def _unicast(file: ConfigFile) -> tuple[str, set[str]]:
 
 def _members(file: ConfigFile) -> list[Member]:
     """Without the node's own address, it may or may not be among its peers. See count_hosts()."""
-    own, peers = _unicast(file)
-    count = len({own, *peers})
-    return [Member()] * count if own and count > 1 else []
+    source, peers = _unicast(file)
+    count = len({source, *peers})
+    return [Member()] * count if source and count > 1 else []
 
 
 def count_hosts(files: Sequence[ConfigFile]) -> int:
     """Returns how many nodes the unicast_peer blocks of these files show together, or 0."""
-    lists = [(own, peers) for own, peers in map(_unicast, files) if peers]
-    hosts = {host for own, peers in lists for host in (own, *peers)}
+    lists = [(source, peers) for source, peers in map(_unicast, files) if peers]
+    hosts = {host for source, peers in lists for host in (source, *peers)}
     return len(hosts - {""} if len(lists) > 1 else hosts)
 
 

@@ -3,7 +3,7 @@
 import re
 
 from ringleader.assignment import FileKind
-from ringleader.config import ConfigFile, Reason, Rules, own_host, own_name
+from ringleader.config import ConfigFile, Reason, Rules, literal_name, specific_host
 from ringleader.options import parse_flags
 from ringleader.settings import Tree
 
@@ -13,7 +13,7 @@ RULES = Rules(
         Reason.PATH: "kubeconfig config clientConnection.kubeconfig",
         Reason.ACCESS: "authorization-always-allow-paths",
     },
-    left_out={
+    dropped={
         Reason.ADDRESS: "master address port *BindAddress",
         Reason.SERVICE: "extenders",
         Reason.CERTIFICATE: "tls-* cert-dir *-ca-file requestheader-*",
@@ -31,11 +31,11 @@ def _has_kind(file: ConfigFile, kind: str) -> bool:
     return bool(re.search(rf"""{start}\s*:\s*["']?{kind}\b""", file.text, re.MULTILINE))
 
 
-def kept_configuration(file: ConfigFile) -> Tree:
+def filter_configuration(file: ConfigFile) -> Tree:
     tree = file.yaml()
     if not isinstance(tree.get("leaderElection") or {}, dict):
         raise file.error("expected lines NAME: VALUE under leaderElection")
-    return file.kept(tree, RULES)
+    return file.filter(tree, RULES)
 
 
 def scheduler_flags(file: ConfigFile) -> dict[str, str]:
@@ -56,7 +56,7 @@ POD_FILE = FileKind(
     matches=lambda file: _has_kind(file, "Pod") and "kube-scheduler" in file.text,
     source="kubectl -n kube-system get pod SCHEDULER -o yaml",
     address=lambda file: {
-        "bind-address": own_host(own_name(scheduler_flags(file).get("bind-address")))
+        "bind-address": specific_host(literal_name(scheduler_flags(file).get("bind-address")))
     },
 )
 CONFIGURATION_FILE = FileKind(

@@ -9,7 +9,7 @@ from ringleader.config import ConfigFile, Reason, Rules
 
 RULES = Rules(
     replaced={Reason.ADDRESS: "listen port", Reason.PATH: "logfile"},
-    left_out={
+    dropped={
         Reason.PATH: "pidfile unix-* memory-file ext_*",
         Reason.CERTIFICATE: "enable-ssl ssl_*",
         Reason.PROCESS: "daemon user lock-memory enable-largepages enable-coredumps",
@@ -63,24 +63,26 @@ def as_flag(name: str, value: str) -> str:
     return f"--{name}={value}" if value else f"--{name}"
 
 
-def kept_flags(file: ConfigFile) -> Iterator[str]:
+def filter_flags(file: ConfigFile) -> Iterator[str]:
     flags = re.findall(r"(?:--([\w-]+)=?|-(\w)) ?(?!-)(\S*)", " ".join(words_of(file)))
     for long, short, value in flags:
         name = long or LONG_NAMES.get(short, short)
         if name == "extended":
             for part in value.split(","):
-                if file.keeps(part.partition("=")[0], part, RULES):
+                if file.accepts(part.partition("=")[0], part, RULES):
                     yield as_flag(name, part)
-        elif file.keeps(name, value, RULES):
+        elif file.accepts(name, value, RULES):
             yield as_flag(name, value)
 
 
 def _has_flags(file: ConfigFile) -> bool:
     """PORT and USER alone could be the variables of any program."""
     lines = [line for _, line in file.lines()]
-    own = [line for line in lines if re.match(r"--?[A-Za-z]|(MAXCONN|CACHESIZE|OPTIONS)=", line)]
+    distinctive = [
+        line for line in lines if re.match(r"--?[A-Za-z]|(MAXCONN|CACHESIZE|OPTIONS)=", line)
+    ]
     common = [line for line in lines if re.match(r"logfile\s|(PORT|USER)=", line)]
-    return bool(own) and 2 * len(own + common) >= len(lines)
+    return bool(distinctive) and 2 * len(distinctive + common) >= len(lines)
 
 
 MEMCACHED_FILE = FileKind(

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from ringleader.assignment import FileKind
-from ringleader.config import ConfigFile, Reason, Rules, own_host, yaml
+from ringleader.config import ConfigFile, Reason, Rules, specific_host, yaml
 from ringleader.errors import UsageError
 from ringleader.settings import Tree
 
@@ -15,7 +15,7 @@ RULES = Rules(
         Reason.PATH: "storage.dbPath systemLog.path systemLog.destination",
         Reason.PROCESS: "*.cacheSize*",
     },
-    left_out={
+    dropped={
         Reason.ADDRESS: "net.ipv6",
         Reason.PEERS: "sharding.*",
         Reason.CERTIFICATE: "net.tls.* net.ssl.* security.*encryption* security.kmip.* "
@@ -35,10 +35,10 @@ _SECTION = re.compile(
 _OLD_FORMAT = re.compile(r"(?mi)^(dbpath|replSet)\s*=")
 
 
-def flattened(tree: Tree, prefix: str = "") -> Iterator[tuple[str, Any]]:
+def flatten(tree: Tree, prefix: str = "") -> Iterator[tuple[str, Any]]:
     for key, value in tree.items():
         if isinstance(value, dict):
-            yield from flattened(value, f"{prefix}{key}.")
+            yield from flatten(value, f"{prefix}{key}.")
         elif value != "":
             yield f"{prefix}{key}", value
 
@@ -48,20 +48,20 @@ def _settings(file: ConfigFile) -> Tree:
         raise file.error("this is the old format with lines NAME=VALUE; give the file as YAML")
 
     file.yaml()  # checks it, but takes `off` for false, which mongod does not
-    return dict(flattened(yaml.load(file.text, yaml.BaseLoader)))
+    return dict(flatten(yaml.load(file.text, yaml.BaseLoader)))
 
 
-def kept_settings(file: ConfigFile) -> Tree:
+def filter_settings(file: ConfigFile) -> Tree:
     """Returns what stays of a mongod.conf, by names with dots."""
     settings = _settings(file)
-    if odd := [name for name in settings if "." not in name]:
-        raise file.error(f"{odd[0]} is no section of a mongod.conf")
+    if unknown := [name for name in settings if "." not in name]:
+        raise file.error(f"{unknown[0]} is no section of a mongod.conf")
     if "sharding.configDB" in settings:
         raise file.error("this is a file of mongos; give that of a member of a replica set")
 
     if "replication.replSet" in settings:
         settings["replication.replSetName"] = settings.pop("replication.replSet")
-    return file.kept(settings, RULES)
+    return file.filter(settings, RULES)
 
 
 def _has_sections(file: ConfigFile) -> bool:
@@ -76,7 +76,7 @@ def _address(file: ConfigFile) -> dict[str, object]:
     settings = _settings(file)
     hosts = re.findall(r"[^\s,'\[\]]+", str(settings.get("net.bindIp", "")))
     return {
-        "net.bindIp": ",".join(filter(own_host, hosts)),
+        "net.bindIp": ",".join(filter(specific_host, hosts)),
         "net.port": settings.get("net.port", 27017),
         "storage.dbPath": settings.get("storage.dbPath"),
     }

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from ringleader.assignment import FileKind, Include
-from ringleader.config import ConfigFile, Reason, Rules, own_host, secrets_in
+from ringleader.config import ConfigFile, Reason, Rules, find_secrets, specific_host
 
 _RULES = Rules(
     replaced={
@@ -13,7 +13,7 @@ _RULES = Rules(
         Reason.PATH: "datadir socket pid_file log_error",
         Reason.PROCESS: "innodb_buffer_pool_size innodb_use_native_aio",
     },
-    left_out={
+    dropped={
         Reason.ADDRESS: "*_address *_port *allowlist *whitelist *_endpoints skip_networking "
         "proxy_protocol_networks mysqlx*",
         Reason.CERTIFICATE: "ssl* *_ssl* tls_* *_tls_* require_secure_transport encrypt_* "
@@ -36,7 +36,7 @@ _RULES = Rules(
 _SERVER_GROUP = re.compile(r"(mysqld|mariadbd?)(-[\d.]+)?|server|client-server|galera")
 _LINE = re.compile(r"""([\w.-]+)\s*(?:=\s*((?:"[^"]*"|'[^']*'|[^#])*))?(?:#.*)?""")
 _INCLUDE = re.compile(r"!include\s+(.+)")
-_OWN_LINE = re.compile(
+_DISTINCTIVE_LINE = re.compile(
     r"(?i:\[\s*(mysql|maria|galera|client-|sst]|xtrabackup))|!include(dir)?\s"
     r"|(loose[-_])?(innodb|wsrep|group[-_]replication)[-_][\w-]+\s*="
 )
@@ -80,10 +80,10 @@ def parse(file: ConfigFile) -> Iterator[tuple[ConfigFile, Setting]]:
     group = ""
     for number, line in file.lines(comments="#;"):
         if (include := _INCLUDE.match(line)) and (parts := file.parts.get(include[1])):
-            file.replace("!include", Reason.PATH)
+            file.mark_replaced("!include", Reason.PATH)
             yield from (setting for part in parts for setting in parse(part))
         elif line.startswith("!include"):
-            file.leave_out(line.split()[0], Reason.PATH)
+            file.mark_dropped(line.split()[0], Reason.PATH)
         elif header := re.match(r"\[(.+?)\]", line):
             group = header[1].strip().lower()
         elif not group:
@@ -95,30 +95,30 @@ def parse(file: ConfigFile) -> Iterator[tuple[ConfigFile, Setting]]:
             if _SERVER_GROUP.fullmatch(group):
                 yield file, setting
             else:
-                file.secrets += secrets_in(setting.name, setting.text)
-                file.leave_out(f"[{group}]", Reason.PROCESS)
+                file.secrets += find_secrets(setting.name, setting.text)
+                file.mark_dropped(f"[{group}]", Reason.PROCESS)
 
 
-def _kept_plugins(file: ConfigFile, line: Setting) -> Iterator[Setting]:
+def _filter_plugins(file: ConfigFile, line: Setting) -> Iterator[Setting]:
     """Only two bear on a failover, and the system `mysql` always loads one of them."""
     for library in re.findall(r"([\w-]+)(?:\.so|\.dll)?\s*(?:;|$)", line.value):
         if library == "mysql_clone":
             yield Setting("plugin_load_add", "mysql_clone.so")
         elif library != "group_replication":
-            file.leave_out(f"{line.name} {library}", Reason.INSTALLED)
+            file.mark_dropped(f"{line.name} {library}", Reason.INSTALLED)
 
 
-def kept(file: ConfigFile, line: Setting, rules: Rules) -> Iterator[Setting]:
+def filter_setting(file: ConfigFile, line: Setting, rules: Rules) -> Iterator[Setting]:
     """Yields what stays of a line, by the rules of one system and those for all."""
     value = None if line.value.lower() in ("on", "off", "0", "1") else line.value  # no secrets
     if line.name in ("plugin_load", "plugin_load_add"):
-        yield from _kept_plugins(file, line)
+        yield from _filter_plugins(file, line)
     elif line.name in ("log_bin", "relay_log") and "/" in line.value:
-        file.replace(line.name, Reason.PATH)
+        file.mark_replaced(line.name, Reason.PATH)
         yield replace(line, text=line.name)
     elif line.name == "default_time_zone" and re.match(r"(?i)(?!system)[a-z]", line.value):
-        file.leave_out(line.name, Reason.INSTALLED)  # the tables of names are empty here
-    elif file.keeps(line.name, value, rules) and file.keeps(line.name, value, _RULES):
+        file.mark_dropped(line.name, Reason.INSTALLED)  # the tables of names are empty here
+    elif file.accepts(line.name, value, rules) and file.accepts(line.name, value, _RULES):
         yield line
 
 
@@ -126,7 +126,9 @@ def _is_option_file(file: ConfigFile) -> bool:
     """Other formats have a section [client] or [server] too, but not only these."""
     lines = [line for _, line in file.lines(comments="#;")]
     groups = {line.lower() for line in lines if line.startswith("[")}
-    return any(map(_OWN_LINE.match, lines)) or bool(groups and groups <= {"[client]", "[server]"})
+    return any(map(_DISTINCTIVE_LINE.match, lines)) or bool(
+        groups and groups <= {"[client]", "[server]"}
+    )
 
 
 def _includes(file: ConfigFile) -> list[Include]:
@@ -139,7 +141,7 @@ def option_file(identity: str = "", address: str = "") -> FileKind:
 
     def values(file: ConfigFile, names: str) -> dict[str, str]:
         lines = [line for _, line in parse(file)]
-        return {name: own_host(value_of(lines, name)) for name in names.split()}
+        return {name: specific_host(value_of(lines, name)) for name in names.split()}
 
     return FileKind(
         "my.cnf",

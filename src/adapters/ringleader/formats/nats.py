@@ -8,16 +8,16 @@ from pathlib import PurePath
 from typing import Any
 
 from ringleader.assignment import FileKind, Include
-from ringleader.config import ConfigFile, Reason, Rules, own_host, own_name
+from ringleader.config import ConfigFile, Reason, Rules, literal_name, specific_host
 from ringleader.formats.blocks import Bare, Block, has_settings, parse_blocks
-from ringleader.settings import Tree, flattened
+from ringleader.settings import Tree, flatten
 
 CLIENT = {"user": "ringleader", "pass": "ringleader"}
 OPERATOR = {"user": "ringleader-operator", "pass": "ringleader"}  # of the system account
 
 _OFF = ("false", "off", "no", "disable", "disabled")
 _SECTIONS = ("jetstream", "cluster", "authorization", "accounts")
-_OWN_NAMES = (
+_DISTINCTIVE_NAMES = (
     r"jetstream|leafnodes|accounts|system_account|no_auth_user|max_payload|write_deadline"
     r"|server_tags|client_advertise|lame_duck_\w+|ping_(interval|max)|resolver_preload"
 )
@@ -36,7 +36,7 @@ _RULES = Rules(
         Reason.PEERS: "cluster.routes",
         Reason.PATH: "store_dir storedir jetstream.store jetstream.store_dir jetstream.storedir",
     },
-    left_out={
+    dropped={
         Reason.ADDRESS: "client_advertise cluster.advertise cluster.cluster_advertise "
         "http_base_path prof_port websocket ws mqtt",
         Reason.PEERS: "gateway leaf leafnodes cluster.authorization jetstream.extension_hint",
@@ -48,38 +48,38 @@ _RULES = Rules(
 )
 
 
-def _with_parts(file: ConfigFile, value: Any) -> Any:
+def _with_includes(file: ConfigFile, value: Any) -> Any:
     """Returns a value of a file with the settings of the given files in place of their includes."""
     if isinstance(value, str):
         return value
     if not isinstance(value, Block):
-        return [_with_parts(file, one) for one in value]
+        return [_with_includes(file, item) for item in value]
 
     block = Block()
-    for name, one in value:
+    for name, item in value:
         if name != "include":
-            block.append((name, _with_parts(file, one)))
+            block.append((name, _with_includes(file, item)))
         else:
-            for part in file.parts.get(str(one), ()):
-                block += _with_parts(part, parse_blocks(part))
+            for part in file.parts.get(str(item), ()):
+                block += _with_includes(part, parse_blocks(part))
     return block
 
 
 def _included_paths(value: Any) -> Iterator[str]:
     if isinstance(value, Block):
-        for name, one in value:
-            yield from [str(one)] if name == "include" else _included_paths(one)
+        for name, item in value:
+            yield from [str(item)] if name == "include" else _included_paths(item)
     elif isinstance(value, list):
-        for one in value:
-            yield from _included_paths(one)
+        for item in value:
+            yield from _included_paths(item)
 
 
-def _record_missing_parts(file: ConfigFile) -> None:
+def _record_missing_includes(file: ConfigFile) -> None:
     for path, parts in file.parts.items():
         if not parts:
-            file.leave_out(f"include {PurePath(path).name}", Reason.PATH)
+            file.mark_dropped(f"include {PurePath(path).name}", Reason.PATH)
         for part in parts:
-            _record_missing_parts(part)
+            _record_missing_includes(part)
 
 
 class _Resolver:
@@ -98,20 +98,20 @@ class _Resolver:
                 return scope[name]
         return Bare(self._environment.get(name, f"${name}"))
 
-    def resolved(self, value: Any, scopes: Sequence[Tree] = ()) -> Any:
+    def resolve(self, value: Any, scopes: Sequence[Tree] = ()) -> Any:
         if isinstance(value, str):
             is_variable = isinstance(value, Bare) and value.startswith("$")
             return self._variable(value[1:], scopes) if is_variable else value
         if not isinstance(value, Block):
-            return [self.resolved(one, scopes) for one in value]
+            return [self.resolve(item, scopes) for item in value]
 
         tree: Tree = {}
-        for name, one in value:
-            tree[name] = self.resolved(one, [*scopes, tree])
+        for name, item in value:
+            tree[name] = self.resolve(item, [*scopes, tree])
 
         used = {(len(scopes), name) for name in tree} & self._variables
         self._variables -= used
-        return {name: one for name, one in tree.items() if (len(scopes), name) not in used}
+        return {name: item for name, item in tree.items() if (len(scopes), name) not in used}
 
 
 def _is_hashed(password: object) -> bool:
@@ -119,17 +119,17 @@ def _is_hashed(password: object) -> bool:
 
 
 def _parse(file: ConfigFile, environment: Mapping[str, str]) -> Tree:
-    resolved = _Resolver(environment).resolved(_with_parts(file, parse_blocks(file)))
-    return {name.lower(): value for name, value in resolved.items()}
+    resolve = _Resolver(environment).resolve(_with_includes(file, parse_blocks(file)))
+    return {name.lower(): value for name, value in resolve.items()}
 
 
-def kept_settings(file: ConfigFile) -> Tree:
+def filter_settings(file: ConfigFile) -> Tree:
     tree = _parse(file, os.environ)
-    _record_missing_parts(file)
+    _record_missing_includes(file)
     if str(tree.get("jetstream")).lower() in _OFF:
         raise file.error("it turns JetStream off, without which NATS has no leader")
     if not isinstance(tree.get("jetstream"), dict):
-        file.replace("jetstream", Reason.PATH if "jetstream" in tree else Reason.UNSET)
+        file.mark_replaced("jetstream", Reason.PATH if "jetstream" in tree else Reason.UNSET)
         tree["jetstream"] = {}
     for name in _SECTIONS:
         if not isinstance(tree.get(name, {}), dict):
@@ -139,47 +139,47 @@ def kept_settings(file: ConfigFile) -> Tree:
             raise file.error("expected each account as NAME { ... }, and users as a list")
 
     if "resolver" in tree and tree.pop("system_account", None):
-        file.leave_out("system_account", Reason.ACCESS)
-    kept = file.kept(tree, _RULES)
+        file.mark_dropped("system_account", Reason.ACCESS)
+    kept = file.filter(tree, _RULES)
     if _is_hashed(kept.get("authorization", {}).get("token")):
-        file.leave_out("authorization.token", Reason.ACCESS)
+        file.mark_dropped("authorization.token", Reason.ACCESS)
         del kept["authorization"]["token"]
     return kept
 
 
 def _address(file: ConfigFile) -> dict[str, str]:
-    settings = flattened(_parse(file, {}))
+    settings = flatten(_parse(file, {}))
     address = {}
     for prefix in "", "cluster.":
-        listen = own_name(settings.get(f"{prefix}listen"))
+        listen = literal_name(settings.get(f"{prefix}listen"))
         host, _, port = listen.rpartition(":")
-        address[f"{prefix}host"] = own_host(own_name(settings.get(f"{prefix}host", host)))
-        address[f"{prefix}port"] = own_name(settings.get(f"{prefix}port", port))
+        address[f"{prefix}host"] = specific_host(literal_name(settings.get(f"{prefix}host", host)))
+        address[f"{prefix}port"] = literal_name(settings.get(f"{prefix}port", port))
     names = "client_advertise", "cluster.advertise"
-    return address | {name: own_host(own_name(settings.get(name))) for name in names}
+    return address | {name: specific_host(literal_name(settings.get(name))) for name in names}
 
 
 SERVER_NAME = "server_name"
 SERVER_FILE = FileKind(
     "nats-server.conf",
-    matches=lambda file: has_settings(file, _OWN_NAMES, _COMMON_NAMES),
+    matches=lambda file: has_settings(file, _DISTINCTIVE_NAMES, _COMMON_NAMES),
     source="cat /etc/nats/nats-server.conf",
-    identity=lambda file: {SERVER_NAME: own_name(_parse(file, {}).get(SERVER_NAME))},
+    identity=lambda file: {SERVER_NAME: literal_name(_parse(file, {}).get(SERVER_NAME))},
     address=_address,
     includes=lambda file: [Include(path) for path in _included_paths(parse_blocks(file))],
 )
 
 
-def rendered(value: object) -> str:
+def render(value: object) -> str:
     if isinstance(value, Mapping):
-        return "{\n" + "".join(f"{line}\n" for line in rendered_lines(value)) + "}"
+        return "{\n" + "".join(f"{line}\n" for line in render_lines(value)) + "}"
     if isinstance(value, list):
-        return "[\n" + "".join(f"{rendered(one)}\n" for one in value) + "]"
+        return "[\n" + "".join(f"{render(item)}\n" for item in value) + "]"
     return value if isinstance(value, Bare) else json.dumps(value, ensure_ascii=False)
 
 
-def rendered_lines(settings: Mapping[str, object]) -> list[str]:
-    return [f'"{name}": {rendered(value)}' for name, value in settings.items()]
+def render_lines(settings: Mapping[str, object]) -> list[str]:
+    return [f'"{name}": {render(value)}' for name, value in settings.items()]
 
 
 def with_setting_name(message: str, settings: Mapping[str, object]) -> str:
@@ -187,7 +187,7 @@ def with_setting_name(message: str, settings: Mapping[str, object]) -> str:
     That is one in the rendered file, which the user has never seen."""
     if not (position := re.match(r"\S+:(\d+):\d+: ", message)):
         return message
-    lines = "\n".join(rendered_lines(settings)).split("\n")[: int(position[1])]
+    lines = "\n".join(render_lines(settings)).split("\n")[: int(position[1])]
     names = re.findall(r'(?m)^"(.*?)": ', "\n".join(lines))
     return f"{names[-1]}: {message[position.end() :]}"
 
@@ -205,10 +205,14 @@ class Logins:
         accounts = settings.setdefault("accounts", {})
         authorization = settings.get("authorization", {})
         if others := [account for name, account in accounts.items() if name != system]:
-            able = [one for one in others if str(one.get("jetstream", "no")).lower() not in _OFF]
-            self.application = self._first_login([*able, *others, authorization])
-            home = able[0] if able else accounts.setdefault("ringleader", {"jetstream": True})
-            self.client = self._add(CLIENT, home)
+            eligible = [
+                item for item in others if str(item.get("jetstream", "no")).lower() not in _OFF
+            ]
+            self.application = self._first_login([*eligible, *others, authorization])
+            account_settings = (
+                eligible[0] if eligible else accounts.setdefault("ringleader", {"jetstream": True})
+            )
+            self.client = self._add(CLIENT, account_settings)
         elif "token" in authorization:
             self.client = self.application = {"auth_token": authorization["token"]}
         elif authorization.keys() & {"users", "user", "username"}:
@@ -230,7 +234,9 @@ class Logins:
     @staticmethod
     def _first_login(groups: Sequence[Tree]) -> dict[str, str]:
         """Returns the first user whose password can be read, or else ours."""
-        users = (one for group in groups for one in group.get("users", []) if isinstance(one, dict))
+        users = (
+            item for group in groups for item in group.get("users", []) if isinstance(item, dict)
+        )
         for user in users:
             password = user.get("password", user.get("pass"))
             if password and not _is_hashed(password):

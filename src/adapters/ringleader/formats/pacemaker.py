@@ -7,9 +7,9 @@ from xml.etree import ElementTree
 from xml.etree.ElementTree import Element, SubElement
 
 from ringleader.assignment import FileKind
-from ringleader.config import ConfigFile, Reason, Rules, secrets_in
-from ringleader.node import SHORT
-from ringleader.settings import picked, seconds
+from ringleader.config import ConfigFile, Reason, Rules, find_secrets
+from ringleader.node import USE_SHORT_TIMEOUTS
+from ringleader.settings import pick, seconds
 from ringleader.virtual_ip import INTERFACE, PREFIX_BITS, virtual_address
 
 SCHEMAS = Path("/usr/share/pacemaker")
@@ -27,9 +27,10 @@ FENCE_PARAMETERS = re.compile(r"delay|pcmk_(delay_.*|.*_timeout|.*_retries|.*_li
 
 PROPERTY_RULES = Rules(
     replaced={Reason.PROCESS: "load-threshold"},
-    left_out={Reason.SERVICE: "stonith-watchdog-timeout have-watchdog"},
+    dropped={Reason.SERVICE: "stonith-watchdog-timeout have-watchdog"},
 )
 
+_MONITOR_S = 3 if USE_SHORT_TIMEOUTS else 10
 DEFAULT_FILE = f"""
 <configuration>
   <crm_config>
@@ -44,7 +45,7 @@ DEFAULT_FILE = f"""
       </primitive>
       <primitive id="service" class="systemd" type="service">
         <operations>
-          <op id="service-monitor" name="monitor" interval="{3 if SHORT else 10}s" timeout="20s"/>
+          <op id="service-monitor" name="monitor" interval="{_MONITOR_S}s" timeout="20s"/>
         </operations>
       </primitive>
     </group>
@@ -80,14 +81,14 @@ def _set_parameters(resource: Element, values: Mapping[str, object]) -> None:
     _add_pairs(SubElement(resource, "instance_attributes", id=name), values)
 
 
-def _schema(file: ConfigFile, theirs: str) -> str:
+def _schema(file: ConfigFile, original: str) -> str:
     """Returns theirs, or the newest of this Pacemaker if they name none."""
     known = [path.stem for path in SCHEMAS.glob("pacemaker-[0-9]*.rng")]
-    if theirs in (*known, "none") or not known:
-        return theirs
+    if original in (*known, "none") or not known:
+        return original
 
     newest = max(known, key=lambda name: [int(part) for part in re.findall(r"\d+", name)])
-    if theirs:
+    if original:
         raise file.error(f"this Pacemaker lacks the schema in validate-with; its last is {newest}")
     return newest
 
@@ -112,12 +113,12 @@ class Cib:
         self._root = configuration
         self._parents = {child: parent for parent in configuration.iter() for child in parent}
         self._node_attributes = set(pairs(configuration, "nodes/node/instance_attributes"))
-        self._ours: Mapping[str, str] = {}
+        self._node_names: Mapping[str, str] = {}
         self.addresses: list[str] = []  # the ids of these resources; the first is measured
         self.watchdog_s = seconds(self.properties().get("stonith-watchdog-timeout"))
 
         for pair in configuration.iter("nvpair"):
-            file.secrets += secrets_in(pair.get("name", ""), pair.get("value"))
+            file.secrets += find_secrets(pair.get("name", ""), pair.get("value"))
         for path in ".//bundle", ".//primitive[@type='remote']", ".//nvpair[@name='remote-node']":
             if configuration.find(path) is not None:
                 raise file.error("bundles, remote nodes and guest nodes cannot run here")
@@ -140,7 +141,7 @@ class Cib:
 
     def nodes(self) -> dict[str, str]:
         """Returns the ids of their nodes by name. Without a list, the constraints tell names."""
-        named = {one.attrib["node"]: "" for one in self._root.iterfind("constraints/*[@node]")}
+        named = {item.attrib["node"]: "" for item in self._root.iterfind("constraints/*[@node]")}
         listed = {node.get("uname", ""): node.get("id", "") for node in self._section("nodes")}
         return listed or named
 
@@ -172,34 +173,34 @@ class Cib:
         cib.extend([self._root, Element("status")])
         return ElementTree.tostring(cib, "unicode")
 
-    def fit(self, ours: Mapping[str, str], ids: Mapping[str, str]) -> None:
+    def adapt(self, node_names: Mapping[str, str], ids: Mapping[str, str]) -> None:
         """`ours` has our name for each of their nodes, and `ids` Corosync's id for each of ours."""
-        self._ours = ours
-        self._fit_nodes(ids)
+        self._node_names = node_names
+        self._adapt_nodes(ids)
         for resource in list(self._section("resources").iter("primitive")):
-            self._fit_resource(resource)
+            self._adapt_resource(resource)
         if not self.addresses:
             raise self._file.error("it starts no single address (IPaddr2), so no node would lead")
-        self._fit_constraints()
+        self._adapt_constraints()
 
         for pair in self._root.findall("crm_config/*/nvpair"):
-            if not self._file.keeps(pair.get("name", ""), None, PROPERTY_RULES):
+            if not self._file.accepts(pair.get("name", ""), None, PROPERTY_RULES):
                 self._remove(pair)
         for alert in () if self._file.runs_commands else self._root.findall("alerts/alert"):
-            self._file.leave_out(f"alert {alert.get('id')}", Reason.COMMAND)
+            self._file.mark_dropped(f"alert {alert.get('id')}", Reason.COMMAND)
             self._remove(alert)
 
     # ---- nodes and constraints ----
 
-    def _fit_nodes(self, ids: Mapping[str, str]) -> None:
+    def _adapt_nodes(self, ids: Mapping[str, str]) -> None:
         for name in self.nodes():
-            self._file.replace(f"node {name}", Reason.PEERS)
+            self._file.mark_replaced(f"node {name}", Reason.PEERS)
         for level in self._root.iterfind("fencing-topology/*[@target-pattern]"):
             try:
                 pattern = re.compile(level.attrib["target-pattern"])
             except re.error:
                 raise self._file.error("a target-pattern is no regular expression") from None
-            targets = (node for name, node in self._ours.items() if pattern.search(name))
+            targets = (node for name, node in self._node_names.items() if pattern.search(name))
             level.set("target-pattern", f"^({'|'.join(targets)})$")
 
         for path, key in (
@@ -209,25 +210,25 @@ class Cib:
             (".//expression[@attribute='#uname']", "value"),
         ):
             for element in self._root.iterfind(f"{path}[@{key}]"):
-                element.set(key, self._ours.get(element.attrib[key], element.attrib[key]))
+                element.set(key, self._node_names.get(element.attrib[key], element.attrib[key]))
 
         # Those that -n leaves no room for would be fenced.
         nodes = self._section("nodes")
-        nodes[:] = [node for node in nodes if node.get("uname") in self._ours.values()]
+        nodes[:] = [node for node in nodes if node.get("uname") in self._node_names.values()]
         for node in nodes:
             node.set("id", ids[node.attrib["uname"]])
 
-    def _fit_constraints(self) -> None:
+    def _adapt_constraints(self) -> None:
         """Leaves out those that wait for what only their agents or other sites would provide."""
         for constraint in list(self._section("constraints")):
-            names = {one.get("attribute", "#") for one in constraint.iter("expression")}
+            names = {item.get("attribute", "#") for item in constraint.iter("expression")}
             if constraint.tag == "rsc_ticket":
                 reason = Reason.PEERS
             elif any(not name.startswith("#") for name in names - self._node_attributes):
                 reason = Reason.COMMAND
             else:
                 continue
-            self._file.leave_out(f"constraint {constraint.get('id')}", reason)
+            self._file.mark_dropped(f"constraint {constraint.get('id')}", reason)
             self._remove(constraint)
 
     # ---- resources ----
@@ -244,52 +245,56 @@ class Cib:
 
     def _definition(self, resource: Element) -> Element:
         """Returns the element that names its agent: its template, or itself."""
-        templates = {one.get("id", ""): one for one in self._root.iter("template")}
+        templates = {item.get("id", ""): item for item in self._root.iter("template")}
         return templates.get(resource.get("template", "-"), resource)
 
-    def _fit_resource(self, resource: Element) -> None:
+    def _adapt_resource(self, resource: Element) -> None:
         definition, meta = self._definition(resource), self._inherited(resource)
         name, agent = resource.get("id", ""), definition.get("type", "")
-        theirs = pairs(definition, "instance_attributes") | pairs(resource, "instance_attributes")
+        original = pairs(definition, "instance_attributes") | pairs(resource, "instance_attributes")
         runs_once = "cloned" not in meta and meta.get("target-role", "").lower() != "stopped"
 
-        ours: Mapping[str, object]
+        replacement: Mapping[str, object]
         if definition.get("class") == "stonith":
-            kind, ours = f"stonith::{FENCE_AGENT}", self._fence_parameters(theirs)
-            self._file.replace(f"fence device {name}", Reason.COMMAND)
+            kind, replacement = f"stonith::{FENCE_AGENT}", self._fence_parameters(original)
+            self._file.mark_replaced(f"fence device {name}", Reason.COMMAND)
         elif agent in ADDRESS_AGENTS and (runs_once or definition is not resource):
             kind, ip = "ocf:heartbeat:IPaddr2", virtual_address(len(self.addresses))
-            ours = {key: theirs[key] for key in theirs if re.match("arp_(count|interval|bg)", key)}
-            ours = {**ours, "ip": ip, "cidr_netmask": PREFIX_BITS, "nic": INTERFACE}
+            replacement = {
+                key: original[key] for key in original if re.match("arp_(count|interval|bg)", key)
+            }
+            replacement = {**replacement, "ip": ip, "cidr_netmask": PREFIX_BITS, "nic": INTERFACE}
             self.addresses.append(name)
-            self._file.replace(f"resource {name}", Reason.ADDRESS)
+            self._file.mark_replaced(f"resource {name}", Reason.ADDRESS)
         elif agent in ("ping", "pingd"):
             kind = "ocf:pacemaker:ping"
-            hosts = re.sub(r"\S+", "outside", theirs.get("host_list", ""))
-            ours = picked(theirs, PING_PARAMETERS) | {"host_list": hosts}
-            self._node_attributes.add(theirs.get("name", "pingd"))
-            self._file.replace(f"resource {name}", Reason.ADDRESS)
+            hosts = re.sub(r"\S+", "outside", original.get("host_list", ""))
+            replacement = pick(original, PING_PARAMETERS) | {"host_list": hosts}
+            self._node_attributes.add(original.get("name", "pingd"))
+            self._file.mark_replaced(f"resource {name}", Reason.ADDRESS)
         else:
             has_roles = is_true(meta.get("promotable", "")) or agent == "Stateful"
             provider = "pacemaker" if SUPPORT_AGENTS.fullmatch(agent) else SERVICE_PROVIDER
-            kind, ours = f"ocf:{provider}:{'Stateful' if has_roles else 'Dummy'}", {}
-            self._file.replace(f"resource {name}", Reason.COMMAND)
+            kind, replacement = f"ocf:{provider}:{'Stateful' if has_roles else 'Dummy'}", {}
+            self._file.mark_replaced(f"resource {name}", Reason.COMMAND)
 
         parts = zip(("class", "provider", "type"), kind.split(":"), strict=True)
         definition.attrib.update((key, value) for key, value in parts if value)
-        _set_parameters(resource, ours)
+        _set_parameters(resource, replacement)
 
-    def _fence_parameters(self, theirs: Mapping[str, str]) -> dict[str, str]:
+    def _fence_parameters(self, original: Mapping[str, str]) -> dict[str, str]:
         """A device that has no list of nodes, and names none, can fence all."""
         kept = {
-            name: re.sub(r"[\w.-]+(?=:)", lambda node: self._ours.get(node[0], node[0]), value)
-            for name, value in theirs.items()
+            name: re.sub(
+                r"[\w.-]+(?=:)", lambda node: self._node_names.get(node[0], node[0]), value
+            )
+            for name, value in original.items()
             if FENCE_PARAMETERS.fullmatch(name)
         }
         for parameter in TARGET_PARAMETERS:
-            words = re.split(r"[\s,;:=]", theirs.get(parameter, "").lower())
-            targets = [node for name, node in self._ours.items() if name.lower() in words]
-            if targets or (parameter.startswith("pcmk_") and any(words) and self._ours):
+            words = re.split(r"[\s,;:=]", original.get(parameter, "").lower())
+            targets = [node for name, node in self._node_names.items() if name.lower() in words]
+            if targets or (parameter.startswith("pcmk_") and any(words) and self._node_names):
                 return kept | {"pcmk_host_list": " ".join(targets) or "none"}
         return kept | {"pcmk_host_check": "none"}
 
@@ -298,7 +303,7 @@ class Cib:
 
     def add_fence_devices(self, nodes: Sequence[str]) -> None:
         """As with IPMI, each switches one machine. In place of SBD, they take as long as that."""
-        self._file.replace("fence devices", Reason.COMMAND)
+        self._file.mark_replaced("fence devices", Reason.COMMAND)
         for node in nodes:
             agent = {"id": f"fence-{node}", "class": "stonith", "type": FENCE_AGENT}
             device = SubElement(self._section("resources"), "primitive", agent)

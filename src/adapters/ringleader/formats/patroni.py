@@ -6,10 +6,10 @@ from typing import Any
 
 from ringleader import UsageError
 from ringleader.assignment import Assignment, FileKind
-from ringleader.config import ConfigFile, Reason, Rules, own_host, yaml
-from ringleader.formats.postgres import is_on, kept_parameters
+from ringleader.config import ConfigFile, Reason, Rules, specific_host, yaml
+from ringleader.formats.postgres import filter_parameters, is_on
 from ringleader.node import MEMBERS
-from ringleader.settings import Tree, merged, picked
+from ringleader.settings import Tree, merge, pick
 
 TIMEOUTS = {"ttl": 30, "loop_wait": 10, "retry_timeout": 10}  # with Patroni's defaults
 
@@ -35,7 +35,7 @@ RULES = Rules(
         Reason.PROCESS: "log",
         Reason.ACCESS: "*.pg_hba *postgresql.database",
     },
-    left_out={
+    dropped={
         Reason.ADDRESS: "*.proxy_address restapi.allowlist*",
         Reason.PATH: "*.custom_conf *.bin_name *.waldir *.xlogdir *.tablespace-mapping *.pwfile",
         Reason.CERTIFICATE: "restapi.*file* restapi.ciphers restapi.verify_client "
@@ -49,7 +49,7 @@ RULES = Rules(
 )
 
 
-def at(tree: Any, path: str, default: Any = None) -> Any:
+def get_path(tree: Any, path: str, default: Any = None) -> Any:
     """Returns a nested setting, such as that at "watchdog.mode"."""
     for key in path.split("."):
         if not isinstance(tree, Mapping) or key not in tree:
@@ -61,14 +61,14 @@ def at(tree: Any, path: str, default: Any = None) -> Any:
 def _flags_by_name(flags: object) -> Tree:
     """Those of initdb and pg_basebackup are a list of words and of pairs. A word gets True."""
     items = flags if isinstance(flags, list) else [flags]
-    return merged(*(item if isinstance(item, dict) else {str(item): True} for item in items))
+    return merge(*(item if isinstance(item, dict) else {str(item): True} for item in items))
 
 
 def as_flags(flags: Mapping[str, object]) -> list[object]:
     return [name if value is True else {name: str(value)} for name, value in flags.items() if value]
 
 
-def _checked(file: ConfigFile, tree: Mapping[Any, Any], prefix: str = "") -> Tree:
+def _validate(file: ConfigFile, tree: Mapping[Any, Any], prefix: str = "") -> Tree:
     """Returns the settings that have a value, in the shapes that the code here relies on."""
     if prefix.count(".") > 20:
         raise file.error("the settings are nested too deeply")
@@ -82,7 +82,7 @@ def _checked(file: ConfigFile, tree: Mapping[Any, Any], prefix: str = "") -> Tre
             value = _flags_by_name(value)
 
         if isinstance(value, dict):
-            value = _checked(file, value, f"{name}.")
+            value = _validate(file, value, f"{name}.")
         elif _SECTION.fullmatch(name):
             raise file.error(f"{name} must be a section, with lines NAME: VALUE")
 
@@ -95,15 +95,15 @@ def _checked(file: ConfigFile, tree: Mapping[Any, Any], prefix: str = "") -> Tre
     return result
 
 
-def _kept(file: ConfigFile, tree: Tree, prefix: str = "") -> Tree:
+def _filter(file: ConfigFile, tree: Tree, prefix: str = "") -> Tree:
     if tree.get("standby_cluster") or tree.get("citus"):
         raise file.error("standby_cluster and citus need further clusters, and only one runs here")
     if is_on(tree.get("pause")):
         raise file.error("a cluster cannot begin with `pause`: use `call maintenance-on`")
 
     parameters = tree.get("postgresql", {}).pop("parameters", {})
-    kept = file.kept(tree, RULES, prefix)
-    return merged(kept, {"postgresql": {"parameters": kept_parameters(file, parameters)}})
+    kept = file.filter(tree, RULES, prefix)
+    return merge(kept, {"postgresql": {"parameters": filter_parameters(file, parameters)}})
 
 
 # ---- the two kinds of file ----
@@ -117,21 +117,25 @@ def _outline(file: ConfigFile) -> Tree:
         return dict.fromkeys(re.findall(r"^(\w+):", file.text, re.MULTILINE))
 
 
-def _is_whole(tree: Tree) -> bool:
-    return bool(tree.keys() & {"scope", "bootstrap", "restapi"} or at(tree, "postgresql.data_dir"))
+def _is_complete(tree: Tree) -> bool:
+    return bool(
+        tree.keys() & {"scope", "bootstrap", "restapi"} or get_path(tree, "postgresql.data_dir")
+    )
 
 
 def _is_for_member(file: ConfigFile) -> bool:
     """Patroni also takes a folder of fragments."""
     tree = _outline(file)
     has_sections = any(isinstance(tree.get(key), dict) for key in ("tags", "watchdog"))
-    is_fragment = has_sections or "name" in tree or at(tree, "postgresql.connect_address")
-    return _is_whole(tree) or bool(is_fragment and tree.keys() <= _FRAGMENT_KEYS)
+    is_fragment = has_sections or "name" in tree or get_path(tree, "postgresql.connect_address")
+    return _is_complete(tree) or bool(is_fragment and tree.keys() <= _FRAGMENT_KEYS)
 
 
 def _is_dynamic(file: ConfigFile) -> bool:
     tree = _outline(file)
-    has_postgresql = any(at(tree, f"postgresql.{key}") is not None for key in _DYNAMIC_POSTGRESQL)
+    has_postgresql = any(
+        get_path(tree, f"postgresql.{key}") is not None for key in _DYNAMIC_POSTGRESQL
+    )
     return any(_DYNAMIC.fullmatch(str(key)) for key in tree) or (has_postgresql and len(tree) == 1)
 
 
@@ -139,9 +143,15 @@ def _address(file: ConfigFile) -> dict[str, str]:
     """On one machine, the members differ only in their ports."""
     tree, address = file.yaml(), {}
     for section in "restapi", "postgresql":
-        given = at(tree, f"{section}.connect_address") or at(tree, f"{section}.listen") or ""
-        address[f"{section} host"] = own_host(given).rpartition(":")[0] or own_host(given)
-        address[f"{section} port"] = "".join(re.findall(r":(\d+)$", str(given)))
+        configured = (
+            get_path(tree, f"{section}.connect_address")
+            or get_path(tree, f"{section}.listen")
+            or ""
+        )
+        address[f"{section} host"] = specific_host(configured).rpartition(":")[0] or specific_host(
+            configured
+        )
+        address[f"{section} port"] = "".join(re.findall(r":(\d+)$", str(configured)))
     return address
 
 
@@ -172,42 +182,45 @@ def _rename_upstreams(config: Assignment, trees: Mapping[ConfigFile, Tree]) -> N
     for file, tree in trees.items():
         upstream = str(tree.get("tags", {}).pop("replicatefrom", ""))
         if upstream in nodes:
-            file.replace("tags.replicatefrom", Reason.PEERS)
+            file.mark_replaced("tags.replicatefrom", Reason.PEERS)
             tree["tags"]["replicatefrom"] = nodes[upstream]
         elif upstream:
-            file.leave_out("tags.replicatefrom", Reason.PEERS)
+            file.mark_dropped("tags.replicatefrom", Reason.PEERS)
 
 
 def read_members(config: Assignment) -> dict[tuple[ConfigFile, ...], Tree]:
     """Returns what stays of the local settings, by the files of a node. A node that has no whole
     patroni.yml, or no file, gets what makes it a member of the others' cluster."""
-    trees = {file: _checked(file, file.yaml()) for file in config.all_files(MEMBER_FILE)}
+    trees = {file: _validate(file, file.yaml()) for file in config.all_files(MEMBER_FILE)}
     for tree in trees.values():
         tree.get("bootstrap", {}).pop("dcs", None)
     _rename_upstreams(config, trees)
 
-    given = {files: merged(*map(trees.__getitem__, files)) for files in config.layers(MEMBER_FILE)}
-    whole = [files for files, tree in given.items() if _is_whole(tree)]
+    configured = {
+        files: merge(*map(trees.__getitem__, files)) for files in config.layers(MEMBER_FILE)
+    }
+    complete = [files for files, tree in configured.items() if _is_complete(tree)]
     for name in _CLUSTER_NAMES:
-        if len({str(at(given[files], name)) for files in whole}) > 1:
+        if len({str(get_path(configured[files], name)) for files in complete}) > 1:
             raise UsageError(f"the files are of different clusters: they differ in {name}")
 
-    kept = {file: _kept(file, tree) for file, tree in trees.items()}
-    members = {files: merged(*map(kept.__getitem__, files)) for files in [*given, ()]}
-    first = members[whole[0]] if whole else {}
+    kept = {file: _filter(file, tree) for file, tree in trees.items()}
+    members = {files: merge(*map(kept.__getitem__, files)) for files in [*configured, ()]}
+    first = members[complete[0]] if complete else {}
     cluster = {
-        **picked(first, ["scope", "namespace"]),
-        "postgresql": picked(first.get("postgresql", {}), ["authentication"]),
+        **pick(first, ["scope", "namespace"]),
+        "postgresql": pick(first.get("postgresql", {}), ["authentication"]),
     }
     return {
-        files: tree if files in whole else merged(cluster, tree) for files, tree in members.items()
+        files: tree if files in complete else merge(cluster, tree)
+        for files, tree in members.items()
     }
 
 
 def read_dynamic(config: Assignment) -> Tree:
     """Returns what stays of the dynamic settings. A cluster has one set of them: those that
     patronictl has shown, or else the `bootstrap.dcs` of the first node that has any."""
-    shown = {file: _checked(file, file.yaml()) for file in config.all_files(DYNAMIC_FILE)}
+    shown = {file: _validate(file, file.yaml()) for file in config.all_files(DYNAMIC_FILE)}
     for file in shown:
         if file.nodes:
             raise file.error("the dynamic settings are for the whole cluster: give no node")
@@ -215,16 +228,16 @@ def read_dynamic(config: Assignment) -> Tree:
     initial = {
         file: tree
         for file in config.all_files(MEMBER_FILE)
-        if (tree := at(_checked(file, file.yaml()), "bootstrap.dcs"))
+        if (tree := get_path(_validate(file, file.yaml()), "bootstrap.dcs"))
     }
     first = next((files for files in config.layers(MEMBER_FILE) if initial.keys() & files), ())
     chosen = shown or {file: initial[file] for file in first if file in initial}
     for file, tree in initial.items():
         if tree not in chosen.values():
-            file.leave_out("bootstrap.dcs", Reason.PEERS)
+            file.mark_dropped("bootstrap.dcs", Reason.PEERS)
 
     prefix = "" if shown else "bootstrap.dcs."
-    return merged(*(_kept(file, tree, prefix) for file, tree in chosen.items()))
+    return merge(*(_filter(file, tree, prefix) for file, tree in chosen.items()))
 
 
 def read_overrides(overrides: Mapping[str, str]) -> tuple[Tree, Tree]:
@@ -239,9 +252,9 @@ def read_overrides(overrides: Mapping[str, str]) -> tuple[Tree, Tree]:
         # The name of a parameter may have dots of its own.
         for key in reversed(name.split(".", 2 if ".parameters." in name else -1)):
             value = {key: value}
-        tree = merged(tree, value)
+        tree = merge(tree, value)
 
-    tree = _checked(ConfigFile("invalid option", ""), tree)
+    tree = _validate(ConfigFile("invalid option", ""), tree)
     local = {key: tree[key] for key in tree if key in ("postgresql", "tags", "watchdog", "log")}
     dynamic = {key: tree[key] for key in tree if key == "postgresql" or _DYNAMIC.fullmatch(key)}
     if unknown := tree.keys() - local.keys() - dynamic.keys():

@@ -8,10 +8,10 @@ from typing import Any
 
 from ringleader import Failed, Library, UsageError
 from ringleader.assignment import FileKind, Include
-from ringleader.config import ConfigFile, Reason, Rules, own_host
+from ringleader.config import ConfigFile, Reason, Rules, specific_host
 from ringleader.errors import attempt
 from ringleader.node import write_lines
-from ringleader.programs import find_chosen
+from ringleader.programs import find_selected
 from ringleader.settings import Tree
 
 psycopg2 = Library("psycopg2", errors=("Error",))
@@ -25,7 +25,7 @@ RULES = Rules(
         Reason.PROCESS: "shared_buffers log_destination log_line_prefix log_timezone",
         Reason.INSTALLED: "lc_*",
     },
-    left_out={
+    dropped={
         Reason.PEERS: "primary_conninfo primary_slot_name recovery_target*",
         Reason.CERTIFICATE: "ssl ssl_* krb_*",
         Reason.PATH: "include* *_file *_directory dynamic_library_path *_tablespace* log_file*",
@@ -39,7 +39,7 @@ _QUOTED = r"'((?:[^'\\]|''|\\.)*)'"
 _SETTING = re.compile(rf"([\w.]+)(?:\s*=\s*|\s+)(?:{_QUOTED}\s*|([^#']*))(?:#.*)?")
 _AUTO_FILE = "postgresql.auto.conf"
 # How the names of PostgreSQL's settings begin, and those of its usual extensions.
-_USUAL_NAME = re.compile(
+_KNOWN_NAME = re.compile(
     r"(allow|archive|array|authentication|autovacuum|backend|bgwriter|bonjour|bytea|check"
     r"|checkpoint|client|commit|compute|constraint|cpu|cursor|deadlock|debug|dynamic|effective"
     r"|enable|event|extra|from|full|geqo|gin|hash|hot|huge|idle|ignore|io|jit|join|krb|lc|lock|log"
@@ -62,7 +62,7 @@ def program(name: str) -> Path:
         raise Failed("PostgreSQL is missing")
 
     path = Path(server).resolve().with_name(name)
-    if find_chosen("postgres") and not path.with_name("initdb").exists():
+    if find_selected("postgres") and not path.with_name("initdb").exists():
         raise UsageError(f"{path.parent} has postgres, but not PostgreSQL's other programs")
     return path
 
@@ -103,31 +103,33 @@ def includes(file: ConfigFile) -> list[Include]:
     return [Include(path) for path in paths if path]
 
 
-def _with_parts(file: ConfigFile) -> Iterator[tuple[ConfigFile, str, str]]:
+def _with_includes(file: ConfigFile) -> Iterator[tuple[ConfigFile, str, str]]:
     """Yields each setting with its file, in the order in which the server reads them."""
     for name, value in _parse(file):
         yield file, name, value
         parts = file.parts.get(_included_path(name, value), ())
         for part in sorted(parts, key=lambda part: PurePath(part.path).name):
-            yield from _with_parts(part)
+            yield from _with_includes(part)
 
     for part in file.parts.get(_AUTO_FILE, ()):
-        yield from _with_parts(part)
+        yield from _with_includes(part)
 
 
 def settings_in(file: ConfigFile) -> dict[str, str]:
     """Returns the settings of a file and of those that it includes."""
-    return {name: value for _, name, value in _with_parts(file)}
+    return {name: value for _, name, value in _with_includes(file)}
 
 
-def kept_with_parts(file: ConfigFile, kept: Callable[[ConfigFile, Tree], Tree]) -> Tree:
+def filter_with_includes(
+    file: ConfigFile, filter_settings: Callable[[ConfigFile, Tree], Tree]
+) -> Tree:
     """Returns what `kept` leaves of them. A change is recorded for the file with the line."""
     settings: Tree = {}
-    for owner, name, value in _with_parts(file):
+    for owner, name, value in _with_includes(file):
         if owner.parts.get(_included_path(name, value)):
-            owner.replace(name, Reason.PATH)
+            owner.mark_replaced(name, Reason.PATH)
         else:
-            settings |= kept(owner, {name: value})
+            settings |= filter_settings(owner, {name: value})
     return settings
 
 
@@ -150,37 +152,37 @@ def _installed_libraries(file: ConfigFile, name: str, value: object) -> str:
     libraries = libraries_in(value)
     for library in libraries:
         if not is_installed(library):
-            file.leave_out(f"{name} {library}", Reason.INSTALLED)
+            file.mark_dropped(f"{name} {library}", Reason.INSTALLED)
     return ",".join(filter(is_installed, libraries))
 
 
-def _any_standbys(file: ConfigFile, name: str, value: str) -> str:
+def _wildcard_standbys(file: ConfigFile, name: str, value: str) -> str:
     """Keeps how many standbys must confirm a commit, but not their names."""
     count, bracket, _ = value.partition("(")
-    ours = f"{count}(*)" if bracket else "*"
-    if ours != value:
-        file.replace(name, Reason.PEERS)
-    return ours
+    replacement = f"{count}(*)" if bracket else "*"
+    if replacement != value:
+        file.mark_replaced(name, Reason.PEERS)
+    return replacement
 
 
-def kept_parameters(file: ConfigFile, parameters: Mapping[str, Any]) -> Tree:
+def filter_parameters(file: ConfigFile, parameters: Mapping[str, Any]) -> Tree:
     """Returns these settings of PostgreSQL as they can be used here."""
     kept = {}
     for name, value in parameters.items():
         if name.endswith("_preload_libraries"):
             kept[name] = _installed_libraries(file, name, value)
         elif name == "synchronous_standby_names" and value:
-            kept[name] = _any_standbys(file, name, str(value))
+            kept[name] = _wildcard_standbys(file, name, str(value))
         elif name == "archive_command" and value and not file.runs_commands:
-            file.replace(name, Reason.COMMAND)
+            file.mark_replaced(name, Reason.COMMAND)
             kept[name] = "true"  # without any, WAL piles up, and repmgr refuses a switchover
-        elif file.keeps(name, value, RULES):
+        elif file.accepts(name, value, RULES):
             kept[name] = value
     return kept
 
 
-def kept_server_settings(file: ConfigFile) -> Tree:
-    return kept_with_parts(file, kept_parameters)
+def filter_server_settings(file: ConfigFile) -> Tree:
+    return filter_with_includes(file, filter_parameters)
 
 
 # ---- the two kinds of file ----
@@ -197,13 +199,13 @@ def names_in(file: ConfigFile) -> list[str]:
     return [match[0].lower() if match and not match[0].isupper() else "" for match in matches]
 
 
-def are_mostly(names: Sequence[str], usual: re.Pattern[str]) -> bool:
-    return 0 < len(names) <= 2 * sum(bool(usual.fullmatch(name)) for name in names)
+def are_mostly(names: Sequence[str], pattern: re.Pattern[str]) -> bool:
+    return 0 < len(names) <= 2 * sum(bool(pattern.fullmatch(name)) for name in names)
 
 
 def _is_for_server(file: ConfigFile) -> bool:
     names = names_in(file)
-    return are_mostly(names, _USUAL_NAME) and not {"node_id", "node_name", "conninfo"} & {*names}
+    return are_mostly(names, _KNOWN_NAME) and not {"node_id", "node_name", "conninfo"} & {*names}
 
 
 def _server_includes(file: ConfigFile) -> list[Include]:
@@ -215,7 +217,7 @@ def _server_includes(file: ConfigFile) -> list[Include]:
 
 def _address(file: ConfigFile) -> dict[str, object]:
     settings = settings_in(file)
-    hosts = map(own_host, re.findall(r"[^\s,]+", settings.get("listen_addresses", "")))
+    hosts = map(specific_host, re.findall(r"[^\s,]+", settings.get("listen_addresses", "")))
     return {
         "listen_addresses": ",".join(filter(None, hosts)),
         **{name: settings.get(name) for name in ("port", "cluster_name")},

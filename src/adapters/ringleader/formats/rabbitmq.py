@@ -4,7 +4,7 @@ import re
 from collections.abc import Mapping
 
 from ringleader.assignment import FileKind, Member
-from ringleader.config import ConfigFile, Reason, Rules, own_host
+from ringleader.config import ConfigFile, Reason, Rules, specific_host
 from ringleader.settings import with_prefix
 
 RULES = Rules(
@@ -14,7 +14,7 @@ RULES = Rules(
         Reason.PROCESS: "log.*",
         Reason.ACCESS: "loopback_users*",
     },
-    left_out={
+    dropped={
         Reason.CERTIFICATE: "*ssl* trust_store.*",
         Reason.PATH: "*load_definitions definitions.* *data_dir",
         Reason.ADDRESS: "distribution.listener.* proxy_protocol",
@@ -25,7 +25,7 @@ RULES = Rules(
 )
 
 # The beginnings of the names that most files consist of.
-_USUAL_SETTING = re.compile(
+_KNOWN_SETTING = re.compile(
     r"((listeners|log|management\w*|prometheus|mqtt|stomp|stream|web_\w+|amqp1_0|raft|distribution"
     r"|definitions|ssl_options|tcp_listen_options|num_acceptors|quorum_queue|classic_queue|aws"
     r"|deprecated_features|message_interceptors|credential_validator|trust_store|shovel|sysmon\w*"
@@ -52,19 +52,19 @@ def _settings(file: ConfigFile) -> Mapping[str, str]:
     }
 
 
-def kept_settings(file: ConfigFile) -> Mapping[str, str]:
-    return file.kept(_settings(file), RULES)
+def filter_settings(file: ConfigFile) -> Mapping[str, str]:
+    return file.filter(_settings(file), RULES)
 
 
 def _has_settings(file: ConfigFile) -> bool:
     """Plugins add names of their own, so a third of usual ones is enough."""
     lines = [line for _, line in file.lines()]
-    return 3 * sum(bool(_USUAL_SETTING.match(line)) for line in lines) >= len(lines)
+    return 3 * sum(bool(_KNOWN_SETTING.match(line)) for line in lines) >= len(lines)
 
 
 def _address(file: ConfigFile) -> dict[str, str]:
     listeners = with_prefix(_settings(file), "listeners.tcp.")
-    return {"listeners.tcp": " ".join(filter(own_host, listeners.values()))}
+    return {"listeners.tcp": " ".join(filter(specific_host, listeners.values()))}
 
 
 def _members(file: ConfigFile) -> list[Member]:

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
 from ringleader.assignment import FileKind, Include, Member
-from ringleader.config import ConfigFile, Reason, Rules, own_host
+from ringleader.config import ConfigFile, Reason, Rules, specific_host
 
 RULES = Rules(
     replaced={
@@ -14,7 +14,7 @@ RULES = Rules(
         Reason.PEERS: "replicaof slaveof sentinel?known-* sentinel?myid",
         Reason.PATH: "dir logfile cluster-config-file",
     },
-    left_out={
+    dropped={
         Reason.ADDRESS: "*announce-ip* *announce-*port *announce-hostname *announce-client-* "
         "bind-source-addr cluster-port cluster-preferred-endpoint-type rdma-*",
         Reason.PEERS: "sentinel?*-epoch",
@@ -31,7 +31,7 @@ _WORD = re.compile(r"""(?=\S)([^\s"']*)(?:"((?:[^"\\]|\\.)*)"|'((?:\\'|[^'])*)'|
 _ESCAPES = {"n": "\n", "r": "\r", "t": "\t", "b": "\b", "a": "\a"}
 _NAME = re.compile(r"(sentinel )?[a-z][\w.-]*")
 # Nearly all other directives have a dash in their names, which sets them apart from other formats.
-_USUAL_NAME = re.compile(
+_KNOWN_NAME = re.compile(
     r"sentinel .+|[a-z\d]+(-[a-z\d]+)+|port|bind|dir|save|timeout|daemonize|supervised|pidfile|hz"
     r"|loglevel|logfile|databases|rdb\w+|dbfilename|replicaof|slaveof|(master|primary)(auth|user)"
     r"|requirepass|maxclients|maxmemory|append\w+|active\w+|include|loadmodule|user|aclfile"
@@ -82,14 +82,14 @@ def _parse(file: ConfigFile) -> list[Directive]:
     return [_directive(line) for _, line in file.lines()]
 
 
-def _with_parts(file: ConfigFile) -> Iterator[Directive]:
+def _with_includes(file: ConfigFile) -> Iterator[Directive]:
     for line in _parse(file):
         yield line
         for part in file.parts.get(line.words[0], ()) if line.name == "include" else ():
-            yield from _with_parts(part)
+            yield from _with_includes(part)
 
 
-def kept_directives(file: ConfigFile) -> list[Directive]:
+def filter_directives(file: ConfigFile) -> list[Directive]:
     """Returns what stays of a file, with the files that it includes in their places."""
     kept = []
     for number, text in file.lines():
@@ -100,9 +100,9 @@ def kept_directives(file: ConfigFile) -> list[Directive]:
             file.secrets += [word[1:] for word in line.words if word.startswith((">", "#"))]
 
         if line.name in ("include", "aclfile") and (parts := file.parts.get(line.words[0])):
-            file.replace(line.name, Reason.PATH)
-            kept += [one for part in parts for one in kept_directives(part)]
-        elif file.keeps(line.name, line.words[-1], RULES):
+            file.mark_replaced(line.name, Reason.PATH)
+            kept += [item for part in parts for item in filter_directives(part)]
+        elif file.accepts(line.name, line.words[-1], RULES):
             kept.append(line)
     return kept
 
@@ -113,7 +113,7 @@ def kept_directives(file: ConfigFile) -> list[Directive]:
 def _has_directives(file: ConfigFile) -> bool:
     """A word alone on a line is the heading of a section, in some other format."""
     lines = _parse(file)
-    others = [line for line in lines if not _USUAL_NAME.fullmatch(line.name)]
+    others = [line for line in lines if not _KNOWN_NAME.fullmatch(line.name)]
     has_sections = any(line.name.isalpha() and not line.text for line in others)
     has_assignments = all(line.text.startswith("=") for line in lines)
     return 2 * len(others) <= len(lines) and not has_sections and not has_assignments
@@ -133,11 +133,11 @@ def _includes(file: ConfigFile) -> list[Include]:
 
 
 def _address(file: ConfigFile) -> dict[str, str]:
-    lines = list(_with_parts(file))
+    lines = list(_with_includes(file))
     hosts = (word for line in lines if line.name == "bind" for word in line.words)
     announced = (line for line in lines if line.name.endswith(("announce-ip", "announce-port")))
     return {
-        "bind": " ".join(filter(None, (own_host(host.lstrip("-")) for host in hosts))),
+        "bind": " ".join(filter(None, (specific_host(host.lstrip("-")) for host in hosts))),
         "port": value_of(lines, "port").lstrip("0"),
         **{line.name.replace("slave", "replica"): line.text for line in announced},
     }
@@ -145,14 +145,14 @@ def _address(file: ConfigFile) -> dict[str, str]:
 
 def _server_address(file: ConfigFile) -> dict[str, str]:
     """The whole files of a master and of a replica are for different nodes, even on one port."""
-    lines = list(_with_parts(file))
+    lines = list(_with_includes(file))
     role = "replica" if value_of(lines, "replicaof", "slaveof") else "master"
     return _address(file) | ({"role": role} if value_of(lines, "port", "bind", "dir") else {})
 
 
 def _known_members(file: ConfigFile) -> list[Member]:
     """A Sentinel records all replicas and all other Sentinels in its file, once it has run."""
-    lines = list(_with_parts(file))
+    lines = list(_with_includes(file))
     master = next((line.words[0] for line in lines if line.name == "sentinel monitor"), "")
     names = [line.name for line in lines if line.words[0] == master]
     servers = 1 + names.count("sentinel known-replica") + names.count("sentinel known-slave")
@@ -180,7 +180,7 @@ SENTINEL_FILE = FileKind(
     matches=lambda file: _has_directives(file) and _is_for_sentinel(file),
     source="cat /etc/redis/sentinel.conf",
     is_layered=True,
-    identity=lambda file: {SENTINEL_ID: value_of(list(_with_parts(file)), SENTINEL_ID)},
+    identity=lambda file: {SENTINEL_ID: value_of(list(_with_includes(file)), SENTINEL_ID)},
     address=_address,
     members=_known_members,
     includes=_includes,

@@ -4,11 +4,11 @@ import re
 from collections.abc import Mapping, Sequence
 
 from ringleader.assignment import FileKind
-from ringleader.config import ConfigFile, Reason, Rules, own_host
+from ringleader.config import ConfigFile, Reason, Rules, specific_host
 from ringleader.formats.postgres import (
     are_mostly,
+    filter_with_includes,
     includes,
-    kept_with_parts,
     names_in,
     psycopg2,
     settings_in,
@@ -22,7 +22,7 @@ RULES = Rules(
         Reason.PATH: "data_directory *_bindir pg_basebackup_options",
         Reason.COMMAND: "promote_command follow_command service_*_command ssh_options",
     },
-    left_out={
+    dropped={
         Reason.ADDRESS: "conninfo.service",
         Reason.SERVICE: "barman_* pg_backupapi_*",
         Reason.PATH: "config_directory *file tablespace_mapping include*",
@@ -33,14 +33,14 @@ RULES = Rules(
     },
 )
 
-_OWN_NAME = re.compile(
+_DISTINCTIVE_NAME = re.compile(
     r"node_(id|name)|conninfo|failover|priority|location|(promote|follow)_command|always_promote"
     r"|(reconnect|monitor|monitoring|connection_check|promote_check|repmgrd?|service|child_nodes"
     r"|event_notification|failover|election|degraded|sibling|witness|standby|barman|async)_\w+"
     r"|primary_(visibility|notification|follow)_\w+|use_replication_slots|replication_(user|type)"
 )
-_USUAL_NAME = re.compile(
-    rf"{_OWN_NAME.pattern}|cluster|node|passfile|(log|include)\w*"
+_KNOWN_NAME = re.compile(
+    rf"{_DISTINCTIVE_NAME.pattern}|cluster|node|passfile|(log|include)\w*"
     r"|\w+_(directory|bindir|options|command|timeout|warning|critical)"
 )
 
@@ -54,26 +54,30 @@ def with_parsed_conninfo(file: ConfigFile, settings: Mapping[str, str]) -> Tree:
         raise file.error("conninfo is no connection string") from None
 
 
-def _kept(file: ConfigFile, settings: Tree) -> Tree:
-    return file.kept(with_parsed_conninfo(file, settings), RULES)
+def _filter(file: ConfigFile, settings: Tree) -> Tree:
+    return file.filter(with_parsed_conninfo(file, settings), RULES)
 
 
-def kept_settings(layers: Sequence[ConfigFile]) -> Tree:
+def filter_settings(layers: Sequence[ConfigFile]) -> Tree:
     """Returns what stays of the files of one node."""
     if not any("node_id" in settings_in(file) for file in layers):
         problem = "it has no node_id, so repmgr 4 and later refuse it; is it for repmgr 3?"
         raise layers[0].error(problem)
-    return {name: value for file in layers for name, value in kept_with_parts(file, _kept).items()}
+    return {
+        name: value
+        for file in layers
+        for name, value in filter_with_includes(file, _filter).items()
+    }
 
 
 def _is_for_repmgr(file: ConfigFile) -> bool:
     names = names_in(file)
-    return are_mostly(names, _USUAL_NAME) and any(map(_OWN_NAME.fullmatch, names))
+    return are_mostly(names, _KNOWN_NAME) and any(map(_DISTINCTIVE_NAME.fullmatch, names))
 
 
 def _address(file: ConfigFile) -> dict[str, object]:
     conninfo = with_parsed_conninfo(file, settings_in(file)).get("conninfo", {})
-    return {"host": own_host(conninfo.get("host")), "port": conninfo.get("port")}
+    return {"host": specific_host(conninfo.get("host")), "port": conninfo.get("port")}
 
 
 MANAGER_FILE = FileKind(

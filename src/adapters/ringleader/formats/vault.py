@@ -4,9 +4,9 @@ from collections.abc import Iterable
 from typing import Any
 
 from ringleader.assignment import FileKind
-from ringleader.config import ConfigFile, Reason, Rules, own_host, own_name
+from ringleader.config import ConfigFile, Reason, Rules, literal_name, specific_host
 from ringleader.formats.blocks import Bare, Block, has_settings, parse_blocks
-from ringleader.settings import Tree, flattened, merged, seconds, typed
+from ringleader.settings import Tree, flatten, merge, parse_value, seconds
 
 RULES = Rules(
     replaced={
@@ -16,7 +16,7 @@ RULES = Rules(
         Reason.CERTIFICATE: "listener.tcp.tls_disable",
         Reason.PROCESS: "disable_mlock",
     },
-    left_out={
+    dropped={
         Reason.ADDRESS: "storage.*_addr storage.*.service_address storage.*.discovery_srv*",
         Reason.SERVICE: "service_registration reporting cloud telemetry.*_addr* "
         "telemetry.circonus* telemetry.stackdriver*",
@@ -31,7 +31,7 @@ RULES = Rules(
 
 NODE_ID = "node_id"
 
-_OWN_NAMES = (
+_DISTINCTIVE_NAMES = (
     r"(ha_)?storage|ha_backend|seal|(api|cluster)_addr|disable_mlock|(max|default)_lease_ttl"
     r"|service_registration|user_lockout|raw_storage_endpoint"
 )
@@ -53,12 +53,12 @@ _ON_IN_ANY = (
 def as_tree(value: Any) -> Any:
     """Merges stanzas of the same name, which JSON may also have in a list."""
     if isinstance(value, Block):
-        return merged(*({name: as_tree(one)} for name, one in value))
+        return merge(*({name: as_tree(item)} for name, item in value))
     if not isinstance(value, list):
-        return typed(value) if isinstance(value, Bare) else value
+        return parse_value(value) if isinstance(value, Bare) else value
 
-    values = [as_tree(one) for one in value]
-    return merged(*values) if values and all(isinstance(one, dict) for one in values) else values
+    values = [as_tree(item) for item in value]
+    return merge(*values) if values and all(isinstance(item, dict) for item in values) else values
 
 
 def _is_on(value: object) -> bool:
@@ -74,23 +74,23 @@ def _parse(file: ConfigFile) -> Tree:
 
     storages = tree.get("storage", {})
     if not isinstance(storages, dict) or not all(
-        isinstance(one, dict) for one in storages.values()
+        isinstance(item, dict) for item in storages.values()
     ):
         raise file.error('expected storage "TYPE" { ... }')
     return tree
 
 
-def kept_settings(file: ConfigFile) -> Tree:
-    return file.kept(_parse(file), RULES)
+def filter_settings(file: ConfigFile) -> Tree:
+    return file.filter(_parse(file), RULES)
 
 
-def layered(trees: Iterable[Tree]) -> Tree:
+def merge_layers(trees: Iterable[Tree]) -> Tree:
     """Merges the settings of several files as the server does."""
     result: Tree = {}
     for tree in trees:
         for name, value in tree.items():
             if name in _ADDED:
-                result = merged(result, {name: value})
+                result = merge(result, {name: value})
             elif name in _LONGEST:
                 result[name] = max(value, result.get(name, value), key=seconds)
             elif name not in _ON_IN_ANY or not _is_on(result.get(name)):
@@ -116,22 +116,22 @@ def storage_of(files: Iterable[ConfigFile]) -> str | None:
 
 
 def _identity(file: ConfigFile) -> dict[str, str]:
-    return {NODE_ID: own_name(flattened(_parse(file)).get(f"storage.raft.{NODE_ID}"))}
+    return {NODE_ID: literal_name(flatten(_parse(file)).get(f"storage.raft.{NODE_ID}"))}
 
 
 def _address(file: ConfigFile) -> dict[str, str]:
     """A fragment may add a listener to a node. Whole files for one machine differ in its port."""
     tree = _parse(file)
-    address = {name: own_host(tree.get(name)) for name in ("api_addr", "cluster_addr")}
+    address = {name: specific_host(tree.get(name)) for name in ("api_addr", "cluster_addr")}
     if "storage" in tree:
-        listener = str(flattened(tree).get("listener.tcp.address", ""))
-        address |= {"listener": own_host(listener), "port": listener.rpartition(":")[2]}
+        listener = str(flatten(tree).get("listener.tcp.address", ""))
+        address |= {"listener": specific_host(listener), "port": listener.rpartition(":")[2]}
     return address
 
 
 SERVER_FILE = FileKind(
     "vault.hcl",
-    matches=lambda file: has_settings(file, _OWN_NAMES, _COMMON_NAMES),
+    matches=lambda file: has_settings(file, _DISTINCTIVE_NAMES, _COMMON_NAMES),
     source="sh -c 'cat /vault/config/*'",
     is_layered=True,
     identity=_identity,

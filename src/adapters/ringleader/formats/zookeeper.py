@@ -3,7 +3,7 @@
 import re
 
 from ringleader.assignment import FileKind, Include, Member
-from ringleader.config import ConfigFile, Reason, Rules, own_host
+from ringleader.config import ConfigFile, Reason, Rules, specific_host
 from ringleader.settings import Tree
 
 RULES = Rules(
@@ -13,7 +13,7 @@ RULES = Rules(
         Reason.PATH: "dataDir dataLogDir",
         Reason.ACCESS: "4lw.commands.whitelist",
     },
-    left_out={
+    dropped={
         Reason.ADDRESS: "clientPortAddress admin.* observerMasterPort",
         Reason.SERVICE: "metricsProvider.*",
         Reason.PEERS: "group.* weight.* version",
@@ -28,7 +28,7 @@ RULES = Rules(
 OBSERVER = "observer"
 SERVER_ID = "myid"
 
-_USUAL_NAME = re.compile(
+_KNOWN_NAME = re.compile(
     r"tickTime|(init|sync|connectToLearnerMaster|globalOutstanding)Limit|data(Log)?Dir|peerType"
     r"|(secureC|c)lientPort\w*|server\.\d+|max(Client)?Cnxns|(min|max)SessionTimeout|forceSync"
     r"|(standalone|reconfig|sync|localSessions\w*)Enabled|dynamicConfigFile|snapCount|skipACL"
@@ -42,7 +42,7 @@ _DYNAMIC_LINE = re.compile(r"((server|group|weight)\.\d+|version)\s*=")
 def _is_zoo_cfg(file: ConfigFile) -> bool:
     lines = [line for _, line in file.lines("#!")]
     names = [match[1] for line in lines if (match := re.match(r"([\w.-]+)\s*=", line))]
-    return 2 * len(names) >= len(lines) and any(map(_USUAL_NAME.fullmatch, names))
+    return 2 * len(names) >= len(lines) and any(map(_KNOWN_NAME.fullmatch, names))
 
 
 def _is_dynamic(file: ConfigFile) -> bool:
@@ -55,7 +55,7 @@ def _includes(file: ConfigFile) -> list[Include]:
     return [Include(path, _is_dynamic)] if path else []
 
 
-def _parts(file: ConfigFile) -> list[ConfigFile]:
+def _included_files(file: ConfigFile) -> list[ConfigFile]:
     return [part for parts in file.parts.values() for part in parts]
 
 
@@ -63,8 +63,8 @@ def _servers(file: ConfigFile) -> dict[int, str]:
     """Returns the entries by their IDs, in that order and without their addresses for clients."""
     entries = {
         int(match[1]): value.replace("\\:", ":").partition(";")[0].strip()
-        for one in (file, *_parts(file))
-        for name, value in one.assignments("#!").items()
+        for item in (file, *_included_files(file))
+        for name, value in item.assignments("#!").items()
         if (match := re.fullmatch(r"server\.(\d+)", name))
     }
     return dict(sorted(entries.items()))
@@ -83,15 +83,15 @@ def _members(file: ConfigFile) -> list[Member]:
 def _identity(file: ConfigFile) -> dict[str, int]:
     """The ID is in a file of its own, but only a server's own entry can be a wildcard address."""
     servers = _servers(file).items()
-    own = [number for number, entry in servers if entry.startswith(("0.0.0.0:", "[::]:"))]
-    return {SERVER_ID: own[0]} if len(own) == 1 else {}
+    local = [number for number, entry in servers if entry.startswith(("0.0.0.0:", "[::]:"))]
+    return {SERVER_ID: local[0]} if len(local) == 1 else {}
 
 
 def _address(file: ConfigFile) -> dict[str, str]:
     settings = file.assignments("#!")
     return {
         "clientPort": settings.get("clientPort", ""),
-        "clientPortAddress": own_host(settings.get("clientPortAddress")),
+        "clientPortAddress": specific_host(settings.get("clientPortAddress")),
     }
 
 
@@ -99,10 +99,10 @@ def is_for_observer(file: ConfigFile) -> bool:
     return file.assignments("#!").get("peerType", "").lower() == OBSERVER
 
 
-def kept_settings(file: ConfigFile) -> Tree:
-    for part in _parts(file):
-        part.kept(part.assignments("#!"), RULES)  # nothing of it stays, which has to be recorded
-    return file.kept(file.assignments("#!"), RULES)
+def filter_settings(file: ConfigFile) -> Tree:
+    for part in _included_files(file):
+        part.filter(part.assignments("#!"), RULES)  # nothing of it stays, which has to be recorded
+    return file.filter(file.assignments("#!"), RULES)
 
 
 ZOO_FILE = FileKind(

@@ -4,9 +4,9 @@ from collections.abc import Callable, Iterable, Mapping
 from typing import Any, TypeVar
 
 from ringleader.errors import wait_until
-from ringleader.network import Link
+from ringleader.network import Reconnector
 from ringleader.node import NODE, PEERS
-from ringleader.shared.http import ask_http
+from ringleader.shared.http import http_request
 
 T = TypeVar("T")
 
@@ -22,11 +22,11 @@ def initial_cluster(nodes: Iterable[str]) -> str:
     return ",".join(f"{node}={peer_url(node)}" for node in nodes)
 
 
-def member_settings(founders: Iterable[str]) -> dict[str, str]:
+def member_settings(initial_members: Iterable[str]) -> dict[str, str]:
     """Returns what ties an etcd to this node, except for its data-dir."""
     return {
         "name": NODE,
-        "initial-cluster": initial_cluster(founders),
+        "initial-cluster": initial_cluster(initial_members),
         "listen-peer-urls": f"http://0.0.0.0:{PEER_PORT}",
         "listen-client-urls": f"http://0.0.0.0:{CLIENT_PORT}",
         "initial-advertise-peer-urls": peer_url(NODE),
@@ -38,15 +38,15 @@ def as_flags(settings: Mapping[str, object]) -> list[str]:
     return [f"--{name}={value}" for name, value in settings.items()]
 
 
-def order(host: str, path: str, timeout_s: float = 5, **body: object) -> Any:
+def gateway_request(host: str, path: str, timeout_s: float = 5, **body: object) -> Any:
     """Sends an operator's request to the JSON gateway."""
-    return ask_http(host, CLIENT_PORT, f"/v3/{path}", body, timeout_s=timeout_s)
+    return http_request(host, CLIENT_PORT, f"/v3/{path}", body, timeout_s=timeout_s)
 
 
 def change_members(change: Callable[[str], T], hosts: Iterable[str]) -> T:
     """Calls change(host) until it succeeds. etcd refuses until its members have been connected for
     5 s, or a learner has caught up. The last try says why it fails."""
-    link = Link(str, hosts)
+    link = Reconnector(str, hosts)
 
     def at_next_host() -> T:
         with link as host:
@@ -60,10 +60,10 @@ def replace_etcd_member(others: Iterable[str] = PEERS) -> list[str]:
     the flags with which that has to be started."""
 
     def replace(host: str) -> Any:
-        for member in order(host, "cluster/member/list", timeout_s=1)["members"]:
+        for member in gateway_request(host, "cluster/member/list", timeout_s=1)["members"]:
             if peer_url(NODE) in member["peerURLs"]:
-                order(host, "cluster/member/remove", ID=member["ID"])
-        return order(host, "cluster/member/add", peerURLs=[peer_url(NODE)])["members"]
+                gateway_request(host, "cluster/member/remove", ID=member["ID"])
+        return gateway_request(host, "cluster/member/add", peerURLs=[peer_url(NODE)])["members"]
 
     return joining_flags(map(node_of, change_members(replace, others)))
 

@@ -6,13 +6,13 @@ from http import HTTPStatus
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 from ringleader.errors import attempt
-from ringleader.membership import began_as
+from ringleader.membership import registered_as
 from ringleader.node import NODE
 
 CHECK_PORT = 9200
 
 
-def serve_health_check(takes_clients: Callable[[], bool]) -> None:
+def serve_health_check(accepts_clients: Callable[[], bool]) -> None:
     """Serves in the background, if there is a proxy. Several threads may ask at once."""
 
     class Handler(BaseHTTPRequestHandler):
@@ -20,12 +20,12 @@ def serve_health_check(takes_clients: Callable[[], bool]) -> None:
             attempt(super().handle)  # HAProxy resets its connections
 
         def do_HEAD(self) -> None:
-            status = HTTPStatus.OK if attempt(takes_clients) else HTTPStatus.SERVICE_UNAVAILABLE
+            status = HTTPStatus.OK if attempt(accepts_clients) else HTTPStatus.SERVICE_UNAVAILABLE
             self.send_response_only(status)
             self.end_headers()
 
         do_GET = do_OPTIONS = do_HEAD  # noqa: N815
 
-    if began_as("proxy"):
+    if registered_as("proxy"):
         server = ThreadingHTTPServer((NODE, CHECK_PORT), Handler)
         threading.Thread(target=server.serve_forever, daemon=True).start()

@@ -7,23 +7,23 @@ from functools import cache
 from http.client import HTTPConnection, HTTPException, HTTPSConnection
 from typing import Any
 
-from ringleader.errors import Failed, reason_of
-from ringleader.network import Link
+from ringleader.errors import Failed, error_message
+from ringleader.network import Reconnector
 
 
 class HttpError(Failed):
-    """The server has answered with a `status` of 300 or more. `answer` is as from ask_http()."""
+    """The server has answered with a `status` of 300 or more. `answer` is as from http_request()."""
 
-    def __init__(self, status: int, answer: Any) -> None:
-        super().__init__(f"HTTP {status}: {answer}")
+    def __init__(self, status: int, reply: Any) -> None:
+        super().__init__(f"HTTP {status}: {reply}")
         self.status = status
-        self.answer = answer
+        self.reply = reply
 
 
 @cache
 def _link(
     host: str, port: int, timeout_s: float, tls: ssl.SSLContext | None
-) -> Link[HTTPConnection]:
+) -> Reconnector[HTTPConnection]:
     def connect(host: str) -> HTTPConnection:
         connection = (
             HTTPSConnection(host, port, timeout=timeout_s, context=tls)
@@ -33,10 +33,10 @@ def _link(
         connection.connect()
         return connection
 
-    return Link(connect, [host])
+    return Reconnector(connect, [host])
 
 
-def ask_http(
+def http_request(
     host: str,
     port: int,
     path: str,
@@ -57,10 +57,10 @@ def ask_http(
             connection.request(method, path, content, headers or {})
             response = connection.getresponse()
             text = response.read().decode(errors="replace").strip()
-        answer = json.loads(text) if text.startswith(("{", "[")) else text
+        reply = json.loads(text) if text.startswith(("{", "[")) else text
     except (HTTPException, json.JSONDecodeError) as error:
-        raise Failed(reason_of(error)) from error
+        raise Failed(error_message(error)) from error
 
     if response.status >= 300:
-        raise HttpError(response.status, answer)
-    return answer
+        raise HttpError(response.status, reply)
+    return reply

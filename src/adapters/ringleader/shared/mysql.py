@@ -13,15 +13,15 @@ from ringleader import Client, Failed, Library, Option, Refused, System, UsageEr
 from ringleader.assignment import FileKind
 from ringleader.config import ConfigFile, Rules
 from ringleader.errors import attempt, wait_until
-from ringleader.formats.mysql import Setting, as_lines, kept, option_file, parse
-from ringleader.membership import become_spare, end_spare, spare_option
-from ringleader.network import Link
+from ringleader.formats.mysql import Setting, as_lines, filter_setting, option_file, parse
+from ringleader.membership import activate_spare, become_spare, spare_option
+from ringleader.network import Reconnector
 from ringleader.node import NODE, NODE_DIR, RUN_DIR, write_lines
-from ringleader.process import output, require
-from ringleader.programs import find_chosen
+from ringleader.process import require_program, run_program
+from ringleader.programs import find_selected
 from ringleader.proxy import Proxy, http_check, port_of
-from ringleader.server import raise_refusal
-from ringleader.settings import picked
+from ringleader.server import raise_config_error
+from ringleader.settings import pick
 from ringleader.shared.health_check import CHECK_PORT
 
 pymysql = Library("pymysql", errors=("Error",), title="PyMySQL")
@@ -39,7 +39,7 @@ BAD_SETTING = (  # without its value
     r"(unknown variable) '([^=']+)|(Error while setting value) '.*' to '([^']+)'"
     r"|(Unknown suffix) '.*' used for variable '([^']+)'|(Unknown (?:collation|character set))"
 )
-REFUSAL = rf"\[ERROR\] (?:\[\S+\] )*(?:(?:\S+: )?(?:{BAD_SETTING})|(.+))"
+CONFIG_ERROR = rf"\[ERROR\] (?:\[\S+\] )*(?:(?:\S+: )?(?:{BAD_SETTING})|(.+))"
 
 DATABASE = "test"  # of applications
 TABLE = "ringleader.writes"
@@ -53,7 +53,7 @@ SCHEMA = (
     f"use {DATABASE};",
 )
 
-_REFUSING_CODES = (1047, 1290)  # Galera is not ready; the server is read-only
+_REJECTION_CODES = (1047, 1290)  # Galera is not ready; the server is read-only
 # What counts already when the data directory is made.
 _LAYOUT = (
     "lower_case_table_names",
@@ -88,7 +88,7 @@ class Session:
         try:
             cursor.execute(statement)
         except pymysql.Error as error:
-            kind = Refused if error.args[0] in _REFUSING_CODES else Failed
+            kind = Refused if error.args[0] in _REJECTION_CODES else Failed
             raise kind(error.args[-1]) from error
         return list(cursor.fetchall())
 
@@ -107,13 +107,13 @@ class Session:
         return [number for (number,) in self.rows(f"select number from {TABLE}")]
 
 
-def order(statement: str) -> list[Any]:
+def admin_query(statement: str) -> list[Any]:
     """Runs a statement on this node, and waits as long as an operator would."""
     with closing(Session(NODE, OPERATOR_TIMEOUT_S)) as server:
         return server.rows(statement)
 
 
-def series_of(version: str) -> tuple[int, ...]:
+def release_series(version: str) -> tuple[int, ...]:
     """Returns the first two parts of the server's number in a result of version()."""
     return tuple(map(int, re.findall(r"\d+", version)[:2]))
 
@@ -121,9 +121,9 @@ def series_of(version: str) -> tuple[int, ...]:
 def create_data(*command: str | Path, reason: str) -> None:
     """Runs a command that makes a data directory. It may refuse a setting, as the server does."""
     try:
-        output(*command, reason=reason)
+        run_program(*command, reason=reason)
     except Failed as error:
-        raise_refusal(BAD_SETTING, str(error))
+        raise_config_error(BAD_SETTING, str(error))
         raise
 
 
@@ -131,8 +131,8 @@ class MariadbClient(Client):
     """Stays with one of the hosts until a request fails."""
 
     def __init__(self, hosts: Sequence[str]) -> None:
-        self._link = Link(Session, hosts)
-        self._reader = Link(lambda host: Session(host, READ_TIMEOUT_S), hosts)
+        self._link = Reconnector(Session, hosts)
+        self._reader = Reconnector(lambda host: Session(host, READ_TIMEOUT_S), hosts)
 
     def write(self, number: int) -> str:
         with self._link as server:
@@ -150,7 +150,7 @@ class MariadbClient(Client):
             return server.numbers()
 
 
-class MysqlServers(System):
+class MysqlBase(System):
     """What does not depend on the kind of replication."""
 
     product = "MariaDB"
@@ -162,7 +162,9 @@ class MysqlServers(System):
     has_lookup = True
 
     rules = Rules()  # beside those for all option files
-    foreign: Mapping[str, str] = {}  # the beginning of a setting's name, and whose it is
+    other_system_prefixes: Mapping[
+        str, str
+    ] = {}  # the beginning of a setting's name, and whose it is
     reported: Sequence[str] = ()
     cluster_wide: Sequence[str] = ()  # what a node without a file takes from that of another
     redo_size_name = "innodb_log_file_size"
@@ -174,37 +176,41 @@ class MysqlServers(System):
         [kind] = self.config_kinds
         self.program = self.program_names[0]
         self.has_file = bool(self.config.files(kind))
-        self.theirs = [line for lines in self.config.parse(kind, self._kept) for line in lines]
+        self.user_config = [
+            line for lines in self.config.parse(kind, self._filter) for line in lines
+        ]
         if not self.has_file:
-            others = (line for file in self.config.all_files(kind) for line in self._kept(file))
-            self.theirs = [line for line in others if line.name in (*self.cluster_wide, *_LAYOUT)]
+            others = (line for file in self.config.all_files(kind) for line in self._filter(file))
+            self.user_config = [
+                line for line in others if line.name in (*self.cluster_wide, *_LAYOUT)
+            ]
 
         # Its __version__ is that of the driver for which it can stand in.
         release = pymysql.VERSION[:3] if pymysql.is_installed() else ()
         self.driver = f"{pymysql.title} {'.'.join(map(str, release))}".strip()
 
-    def _kept(self, file: ConfigFile) -> list[Setting]:
-        return [one for owner, line in parse(file) for one in self.adapt(owner, line)]
+    def _filter(self, file: ConfigFile) -> list[Setting]:
+        return [item for owner, line in parse(file) for item in self.adapt(owner, line)]
 
     def adapt(self, file: ConfigFile, line: Setting) -> Iterable[Setting]:
         """Returns what stays of a line of the user's."""
-        for beginning, system in self.foreign.items():
-            if line.name.startswith(beginning):
+        for prefix, system in self.other_system_prefixes.items():
+            if line.name.startswith(prefix):
                 raise file.error(f"a file with {line.name} is for the system {system}")
-        return kept(file, line, self.rules)
+        return filter_setting(file, line, self.rules)
 
     def version(self) -> str:
-        said = output(self.program, "--no-defaults", "--version")
-        if "MariaDB" in said and self.product != "MariaDB":
-            kind = UsageError if find_chosen(self.program) else Failed
-            raise kind(f"{require(self.program)} is MariaDB's server, not {self.product}'s")
-        return " ".join([self.product, *re.findall(r"Ver ([\d.]+)", said)])
+        text = run_program(self.program, "--no-defaults", "--version")
+        if "MariaDB" in text and self.product != "MariaDB":
+            kind = UsageError if find_selected(self.program) else Failed
+            raise kind(f"{require_program(self.program)} is MariaDB's server, not {self.product}'s")
+        return " ".join([self.product, *re.findall(r"Ver ([\d.]+)", text)])
 
     def running_version(self) -> str:
-        return f"{self.product} {order('select version()')[0][0].partition('-')[0]}"
+        return f"{self.product} {admin_query('select version()')[0][0].partition('-')[0]}"
 
     def check_upgrade(self, old: str, new: str) -> None:
-        if series_of(old) != series_of(new):
+        if release_series(old) != release_series(new):
             raise UsageError(
                 f"{old} to {new} is another release series: that needs mariadb-upgrade on each "
                 "node, or a dump to go back, and not only a restart"
@@ -232,20 +238,20 @@ class MysqlServers(System):
         except OSError as error:
             raise UsageError(f"invalid option init={self.init}: {error.strerror}") from None
 
-    def given(self) -> list[Setting]:
+    def user_settings(self) -> list[Setting]:
         """Returns the user's settings, from the files and the command line."""
-        return [*self.theirs, *as_lines(self.overrides)]
+        return [*self.user_config, *as_lines(self.overrides)]
 
     def layout(self) -> list[Setting]:
         """Returns those with which the data directory is made."""
-        return [line for line in self.given() if line.name in _LAYOUT]
+        return [line for line in self.user_settings() if line.name in _LAYOUT]
 
     def write_defaults(self, lines: Iterable[Setting]) -> str:
         """Writes my.cnf, and returns the option that names it."""
         for name in [name for name in os.environ if name.startswith(("MYSQL_", "MARIADB_"))]:
             del os.environ[name]  # they are meant for another server
 
-        ours = {
+        managed = {
             self.redo_size_name: "8M",  # many clusters may run at once
             "innodb_buffer_pool_size": "32M",
             "innodb_use_native_aio": 0,  # a hung disk would not stop that
@@ -255,7 +261,7 @@ class MysqlServers(System):
             "skip_name_resolve": "",
             **({} if self.has_file else {"max_connect_errors": 1_000_000}),
         }
-        write_lines(DEFAULTS, ["[mysqld]", *as_lines(ours), *lines])
+        write_lines(DEFAULTS, ["[mysqld]", *as_lines(managed), *lines])
         return f"--defaults-file={DEFAULTS}"
 
     def command(self, lines: Iterable[Setting], data: Path = DATA) -> list[str]:
@@ -266,7 +272,9 @@ class MysqlServers(System):
         """Makes a data directory with our schema, and runs the script in it."""
         schema = RUN_DIR / "schema.sql"
         write_lines(schema, [*SCHEMA, script])
-        prefix = require(self.program).parents[1]  # the script runs the server that it came with
+        prefix = require_program(self.program).parents[
+            1
+        ]  # the script runs the server that it came with
         name = "mariadb-install-db"
         create_data(
             shutil.which(name, path=f"{prefix}/bin:{prefix}/scripts") or name,
@@ -283,13 +291,15 @@ class MysqlServers(System):
         return [*self.reported, "innodb_flush_log_at_trx_commit", *overridden]
 
     def read_settings(self) -> Mapping[str, object]:
-        return picked(dict(order("show global variables")), self._reported_names())
+        return pick(dict(admin_query("show global variables")), self._reported_names())
 
-    def given_settings(self) -> Mapping[str, object]:
-        return picked({line.name: line.value for line in self.given()}, self._reported_names())
+    def configured_settings(self) -> Mapping[str, object]:
+        return pick(
+            {line.name: line.value for line in self.user_settings()}, self._reported_names()
+        )
 
 
-class MysqlCluster(MysqlServers):
+class MysqlCluster(MysqlBase):
     """Servers that join their cluster by themselves. start() has to call serve_health_check()."""
 
     proxy = Proxy(PORT, http_check("/"), CHECK_PORT, check_pattern="mysql-check")
@@ -308,7 +318,7 @@ class MysqlCluster(MysqlServers):
     @action
     def join(self) -> str:
         """Starts the server of this spare."""
-        end_spare()
+        activate_spare()
         if not wait_until(self.has_joined, OPERATOR_TIMEOUT_S, every_s=0.3):
             raise Failed(f"{NODE} has not joined the cluster")
         return f"{NODE} has joined the cluster"

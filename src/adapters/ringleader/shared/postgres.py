@@ -12,34 +12,34 @@ from functools import cached_property
 from typing import Any
 from urllib.parse import quote
 
-from ringleader import Client, Failed, Library, Option, Refused, Remedies, Role, System, UsageError
+from ringleader import Advice, Client, Failed, Library, Option, Refused, Role, System, UsageError
 from ringleader.client import PrimaryClient
 from ringleader.config import Reason
 from ringleader.errors import attempt
 from ringleader.formats.postgres import HBA_FILE, HBA_LINES, program, psycopg2, write_settings
-from ringleader.network import Link
+from ringleader.network import Reconnector
 from ringleader.node import (
     MEMBERS,
-    NEAREST,
+    MEMBERS_LOCAL_FIRST,
     NODE,
     NODE_DIR,
     RUN_DIR,
     SHARED_DIR,
-    Mark,
+    Marker,
     node_at,
     write_lines,
 )
-from ringleader.process import not_root, output
+from ringleader.process import run_program, unprivileged_prefix
 from ringleader.proxy import port_of, proxies
-from ringleader.server import Server, raise_refusal
-from ringleader.settings import picked
+from ringleader.server import Server, raise_config_error
+from ringleader.settings import pick
 
 PORT = 5432
 DATA = NODE_DIR / "data"
 SETTINGS_FILE = RUN_DIR / "postgresql.conf"  # outside the data, which standbys copy
 OPERATOR_TIMEOUT_S = 10
 APPLY_DELAY = "recovery_min_apply_delay"
-REFUSAL = (  # without the value of a setting
+CONFIG_ERROR = (  # without the value of a setting
     r'(?:FATAL|LOG):  (?:((?:unrecognized configuration|invalid value for) parameter "[^"]+")'
     r'|(parameter "[^"]+" (?:requires|cannot).+)|.* is (outside the valid range for .+))'
     r"|FATAL:  (?!the database system|terminating)(.+)"
@@ -58,7 +58,7 @@ _ROLE_QUERY = """
         else ('x' || left(pg_walfile_name(pg_current_wal_lsn()), 8))::bit(32)::int end
     from (select) as one left join pg_stat_wal_receiver on status = 'streaming'"""
 
-_COMPLETE = Mark("postgres-complete")
+_COMPLETE = Marker("postgres-complete")
 
 
 class Session:
@@ -133,7 +133,7 @@ class Session:
 
 def unprivileged(name: str) -> list[str]:
     """Returns the command for one of PostgreSQL's programs, most of which refuse root."""
-    return [*not_root(), str(program(name))]
+    return [*unprivileged_prefix(), str(program(name))]
 
 
 def psql_command() -> list[str]:
@@ -143,7 +143,7 @@ def psql_command() -> list[str]:
 def psql(*arguments: str, script: str = "") -> None:
     """Runs psql on this node's server."""
     command = [*psql_command(), f"--host={RUN_DIR}", "--username=postgres", *arguments]
-    output(*command, input=script, reason="ERROR")
+    run_program(*command, input=script, reason="ERROR")
 
 
 def create_login(role: str, database: str) -> None:
@@ -161,15 +161,19 @@ def check_parameters(parameters: Mapping[str, object]) -> None:
     write_settings(SETTINGS_FILE, parameters)
     SETTINGS_FILE.with_name("postgresql.auto.conf").touch()  # or its first line would miss that
     try:
-        output(*unprivileged("postgres"), "-D", SETTINGS_FILE.parent, "-C", "port", reason="LOG:")
+        run_program(
+            *unprivileged("postgres"), "-D", SETTINGS_FILE.parent, "-C", "port", reason="LOG:"
+        )
     except Failed as error:
-        raise_refusal(REFUSAL, str(error))
+        raise_config_error(CONFIG_ERROR, str(error))
         raise UsageError(str(error).split(":  ", 1)[-1].partition(" in file ")[0]) from None
 
 
-def release_of(product: str, version: str) -> list[str]:
+def version_parts(product: str, version: str) -> list[str]:
     """Returns the parts of one product's number in a result of version()."""
-    return [part for one in re.findall(rf"{product} ([\d.]+)", version) for part in one.split(".")]
+    return [
+        part for item in re.findall(rf"{product} ([\d.]+)", version) for part in item.split(".")
+    ]
 
 
 def remove_stale_lock() -> None:
@@ -177,7 +181,7 @@ def remove_stale_lock() -> None:
     attempt((DATA / "postmaster.pid").unlink)
 
 
-def _head_of_cascade(sender: str | None) -> str | None:
+def _cascade_root(sender: str | None) -> str | None:
     """Notes from whom this node streams, and returns the first node of that chain. The notes are
     files, because a question over a cut link would delay the role."""
 
@@ -191,7 +195,7 @@ def _head_of_cascade(sender: str | None) -> str | None:
     return sender
 
 
-class PostgresServers(System):
+class PostgresBase(System):
     """What does not depend on who decides on a failover."""
 
     libraries: Sequence[Library] = (psycopg2,)
@@ -202,7 +206,7 @@ class PostgresServers(System):
     ports: Mapping[int, str] = {PORT: "postgres"}
     server_pattern = "bin/postgres -D"
     stop_signal = "SIGINT"
-    remedies = Remedies(
+    advice = Advice(
         lost_on_restart="turn on `synchronous_commit` [synchronous_commit=off]; "
         "turn on `fsync` [fsync=off]",
         app_blocked="Set tcp_user_timeout and connect_timeout. Without libpq, set the driver's "
@@ -222,21 +226,21 @@ class PostgresServers(System):
         self.init_flags = [f"--file={os.path.abspath(self.init)}"] if self.init else []
         # Small ones make a quick start, but change how far a standby may fall behind.
         self.wal_segment_mb = 16 if self.config_files else 1
-        self.local = Link(self.connect, ["127.0.0.1"])
+        self.local = Reconnector(self.connect, ["127.0.0.1"])
         for file in self.config.all_files(HBA_FILE):
-            file.replace("all lines", Reason.ACCESS)
+            file.mark_replaced("all lines", Reason.ACCESS)
 
         for name in [name for name in os.environ if name.startswith(("PG", "PATRONI_", "ETCD_"))]:
             del os.environ[name]  # they are meant for other servers
 
     def version(self) -> str:
-        return f"PostgreSQL {output(program('postgres'), '--version').split()[2]}"
+        return f"PostgreSQL {run_program(program('postgres'), '--version').split()[2]}"
 
     def running_version(self) -> str:
-        return f"PostgreSQL {self.order().value('show server_version').split()[0]}"
+        return f"PostgreSQL {self.admin_session().value('show server_version').split()[0]}"
 
     def check_upgrade(self, old: str, new: str) -> None:
-        before, after = (release_of("PostgreSQL", version)[0] for version in (old, new))
+        before, after = (version_parts("PostgreSQL", version)[0] for version in (old, new))
         if before != after:
             raise UsageError(
                 f"PostgreSQL {after} can neither open the data of {before} nor stream its WAL: a "
@@ -263,72 +267,78 @@ class PostgresServers(System):
 
     # ---- a server that no manager starts ----
 
-    def fill(self) -> None:
+    def initialize_database(self) -> None:
         """Runs once on a new database. It listens on no port yet, so no client sees half of it."""
         psql(f"--command={SCHEMA}", *self.init_flags)
 
     def create_data(self) -> None:
         """The folder gets its name last, so a start that is interrupted begins anew."""
-        draft = NODE_DIR / "draft"
-        shutil.rmtree(draft, ignore_errors=True)
+        staging = NODE_DIR / "draft"
+        shutil.rmtree(staging, ignore_errors=True)
         flags = (
             "--no-sync",
             "--no-locale",
             "--encoding=UTF8",
             f"--wal-segsize={self.wal_segment_mb}",
         )
-        output(*unprivileged("initdb"), *flags, "--username=postgres", draft, reason="error")
-        write_lines(draft / "pg_hba.conf", HBA_LINES)
+        run_program(*unprivileged("initdb"), *flags, "--username=postgres", staging, reason="error")
+        write_lines(staging / "pg_hba.conf", HBA_LINES)
 
-        pg_ctl = [*unprivileged("pg_ctl"), f"--pgdata={draft}"]
-        output(*pg_ctl, "start", f"--log={os.devnull}", "-o", f"-F -h '' -k {RUN_DIR}")
+        pg_ctl = [*unprivileged("pg_ctl"), f"--pgdata={staging}"]
+        run_program(*pg_ctl, "start", f"--log={os.devnull}", "-o", f"-F -h '' -k {RUN_DIR}")
         try:
-            self.fill()
+            self.initialize_database()
         finally:
-            output(*pg_ctl, "stop")
+            run_program(*pg_ctl, "stop")
 
-        with (draft / "postgresql.conf").open("a") as file:
+        with (staging / "postgresql.conf").open("a") as file:
             print(f"include '{SETTINGS_FILE}'", file=file)
-        draft.rename(DATA)
+        staging.rename(DATA)
 
     def server(self, parameters: Mapping[str, object]) -> Server:
         """It is stopped by a fast shutdown, as by Debian's unit."""
-        ties = {"listen_addresses": "0.0.0.0", "port": PORT, "unix_socket_directories": RUN_DIR}
-        write_settings(SETTINGS_FILE, {**parameters, **ties})
+        node_settings = {
+            "listen_addresses": "0.0.0.0",
+            "port": PORT,
+            "unix_socket_directories": RUN_DIR,
+        }
+        write_settings(SETTINGS_FILE, {**parameters, **node_settings})
         remove_stale_lock()
         command = [*unprivileged("postgres"), "-D", str(DATA)]
-        return Server(command, stop_signal=signal.SIGINT, refusal=REFUSAL)
+        return Server(command, stop_signal=signal.SIGINT, config_error=CONFIG_ERROR)
 
     # ---- connections ----
 
     def connect(self, host: str) -> Session:
         return Session(host, self.client_timeout_s, self.superuser)
 
-    def order(self, host: str = NODE, database: str = "postgres") -> Session:
+    def admin_session(self, host: str = NODE, database: str = "postgres") -> Session:
         """Is like connect(), but waits as long as an operator would."""
         return Session(host, OPERATOR_TIMEOUT_S, self.superuser, database)
 
     def client(self) -> Client:
-        return PrimaryClient(self.connect, (self.proxy and proxies()) or NEAREST)
+        return PrimaryClient(self.connect, (self.proxy and proxies()) or MEMBERS_LOCAL_FIRST)
 
     def role(self) -> Role:
         with self.local as session:
             return session.role()
 
-    def read_parameters(self, *further: str) -> dict[str, object]:
-        session = self.order()
-        names = *REPORTED_PARAMETERS, *further
+    def read_parameters(self, *extra_names: str) -> dict[str, object]:
+        session = self.admin_session()
+        names = *REPORTED_PARAMETERS, *extra_names
         values = {name: session.value("select current_setting(%s, true)", name) for name in names}
         return {name: value for name, value in values.items() if value}
 
     @staticmethod
-    def given_parameters(parameters: Mapping[str, object], *further: str) -> dict[str, object]:
+    def configured_parameters(
+        parameters: Mapping[str, object], *extra_names: str
+    ) -> dict[str, object]:
         """Returns those that read_parameters() asks for."""
-        given = picked(parameters, [*REPORTED_PARAMETERS, *further])
-        return {name: value for name, value in given.items() if value != ""}
+        configured = pick(parameters, [*REPORTED_PARAMETERS, *extra_names])
+        return {name: value for name, value in configured.items() if value != ""}
 
 
-class PostgresCluster(PostgresServers):
+class PostgresCluster(PostgresBase):
     """A primary and its standbys."""
 
     kinds = ("witness",)
@@ -351,7 +361,7 @@ class PostgresCluster(PostgresServers):
 
     def role(self) -> Role:
         role = super().role()
-        return replace(role, leader=_head_of_cascade(role.leader))
+        return replace(role, leader=_cascade_root(role.leader))
 
     def read_local(self) -> Iterable[int]:
-        return self.order().numbers()
+        return self.admin_session().numbers()

@@ -8,7 +8,7 @@ from subprocess import run
 from typing import Any
 from urllib.parse import quote
 
-from ringleader import Failed, Library, Refused, Remedies, System, UsageError
+from ringleader import Advice, Failed, Library, Refused, System, UsageError
 from ringleader.assignment import FileKind
 from ringleader.errors import attempt
 from ringleader.formats.redis import (
@@ -16,13 +16,13 @@ from ringleader.formats.redis import (
     SERVER_FILE,
     Directive,
     directives,
-    kept_directives,
+    filter_directives,
     value_of,
 )
-from ringleader.node import NODE, NODES, RUN_DIR, SHORT, WAS_READY, write_lines
-from ringleader.process import output
+from ringleader.node import NODE, NODES, RUN_DIR, USE_SHORT_TIMEOUTS, WAS_READY, write_lines
+from ringleader.process import run_program
 from ringleader.proxy import port_of
-from ringleader.settings import picked
+from ringleader.settings import pick
 
 redis = Library("redis", errors=("RedisError",), title="redis-py")
 
@@ -34,10 +34,12 @@ SYNC_ERROR = RUN_DIR / "sync.error"
 _END = "end-of-check"  # is no directive
 
 # The directive and the reason. The rest of the line is left out, since it may be a password.
-REFUSAL = r"FATAL CONFIG FILE ERROR.*\n(?:Reading.*\n)?(?:>>> '((?:sentinel )?[^\s']+).*\n)?(.+)"
+CONFIG_ERROR = (
+    r"FATAL CONFIG FILE ERROR.*\n(?:Reading.*\n)?(?:>>> '((?:sentinel )?[^\s']+).*\n)?(.+)"
+)
 
 
-def first_id(node: str) -> str:
+def initial_id(node: str) -> str:
     """Returns the ID with which a Sentinel or a node of a cluster begins."""
     return f"{NODES.index(node) + 1:02x}" * 20
 
@@ -75,7 +77,7 @@ class RedisConnection:
         return Counter({int(number): int(count) for number, count in counts.items()}).elements()
 
 
-class RedisServers(System):
+class RedisBase(System):
     """What does not depend on who decides on a failover."""
 
     product = "Redis"
@@ -85,7 +87,7 @@ class RedisServers(System):
     config_kinds: Sequence[FileKind] = (SERVER_FILE, SENTINEL_FILE)
     driver = redis
     has_lookup = True
-    remedies = Remedies(
+    advice = Advice(
         lost_writes="see `min-replicas-to-write` [min-replicas-to-write=0|]; "
         "replication is asynchronous, so let clients confirm each write with WAIT "
         "[min-replicas-to-write!=0|]",
@@ -104,11 +106,11 @@ class RedisServers(System):
 
     def __init__(self, words: Sequence[str] = ()) -> None:
         super().__init__(words)
-        layers = self.config.parse(SERVER_FILE, kept_directives)
-        self.theirs: list[Directive] = [line for lines in layers for line in lines]
+        layers = self.config.parse(SERVER_FILE, filter_directives)
+        self.user_config: list[Directive] = [line for lines in layers for line in lines]
 
         files = (file for kind in self.config_kinds for file in self.config.all_files(kind))
-        names = {line.name for file in files for line in kept_directives(file)}
+        names = {line.name for file in files for line in filter_directives(file)}
         self.is_restricted = bool(names & {"requirepass", "user", "sentinel auth-pass"})
         self._connections: dict[tuple[str, int, float], Any] = {}
         self._is_syncing = False
@@ -119,20 +121,20 @@ class RedisServers(System):
 
     def version(self) -> str:
         """Valkey may be installed as redis-server."""
-        name, _, rest = output(self.program, "--version").partition(" v=")
+        name, _, rest = run_program(self.program, "--version").partition(" v=")
         return f"{'Redis' if name.startswith('Redis') else 'Valkey'} {rest.split()[0]}"
 
     def running_version(self) -> str:
         return self.version_at(PORT)
 
     def version_at(self, port: int) -> str:
-        info = self.order(port=port).info("server")
+        info = self.admin_connection(port=port).info("server")
         if "valkey_version" in info:
             return f"Valkey {info['valkey_version']}"
         return f"Redis {info['redis_version']}"
 
     def variables(self) -> Mapping[str, str]:
-        password = value_of(self.theirs, "requirepass")
+        password = value_of(self.user_config, "requirepass")
         login = f":{quote(password, safe='')}@" if password else ""
         port = self.entry_port(PORT)
         values = {
@@ -153,8 +155,10 @@ class RedisServers(System):
 
     def server_lines(self) -> list[Directive]:
         """Returns redis.conf, without what ties it to this node."""
-        short = {"min-replicas-max-lag": 2, "repl-diskless-sync-delay": 0} if SHORT else {}
-        return [*directives(short), *self.theirs, *directives(self.overrides)]
+        short = (
+            {"min-replicas-max-lag": 2, "repl-diskless-sync-delay": 0} if USE_SHORT_TIMEOUTS else {}
+        )
+        return [*directives(short), *self.user_config, *directives(self.overrides)]
 
     def listening_lines(self, port: int) -> list[str]:
         user = [f"user {USER} on nopass ~* &* +@all"] if self.is_restricted else []
@@ -162,28 +166,28 @@ class RedisServers(System):
 
     def check_replica_login(self) -> None:
         """For a node that begins as a replica: the cluster would never be complete."""
-        has_password = value_of(self.theirs, "masterauth", "primaryauth")
-        if value_of(self.theirs, "requirepass") and not has_password:
+        has_password = value_of(self.user_config, "masterauth", "primaryauth")
+        if value_of(self.user_config, "requirepass") and not has_password:
             raise UsageError("the file has requirepass but no masterauth, so no replica can log in")
 
-        user = value_of(self.theirs, "masteruser", "primaryuser")
-        users = [line.words[0] for line in self.theirs if line.name == "user"]
+        user = value_of(self.user_config, "masteruser", "primaryuser")
+        users = [line.words[0] for line in self.user_config if line.name == "user"]
         if user not in ("", "default", *users):
             raise UsageError("masteruser is not defined: give the aclfile with --config, too")
 
     def check_directives(self) -> None:
         """Raises UsageError with all directives that this release rejects. The server itself stops
         at the first, so it is asked repeatedly, with a last line that keeps it from starting."""
-        if not self.theirs or WAS_READY:
+        if not self.user_config or WAS_READY:
             return
 
-        lines, problems = [*self.theirs, Directive(_END, "")], []
+        lines, problems = [*self.user_config, Directive(_END, "")], []
         while True:
             text = "".join(f"{line}\n" for line in lines)
-            answer = run(
+            reply = run(
                 [self.program, "-"], input=text, capture_output=True, text=True, errors="replace"
             )
-            match = re.search(REFUSAL, answer.stderr)
+            match = re.search(CONFIG_ERROR, reply.stderr)
             if not match or match[1] == _END or all(line.name != match[1] for line in lines):
                 break
             problems.append(f"{match[1]}: {match[2]}")
@@ -197,12 +201,17 @@ class RedisServers(System):
 
     def read_settings(self) -> Mapping[str, object]:
         """A file may have renamed CONFIG."""
-        answers = (attempt(self.order().config_get, name) or {} for name in self._reported_names())
-        return {name: value for answer in answers for name, value in answer.items()}
+        replies = (
+            attempt(self.admin_connection().config_get, name) or {}
+            for name in self._reported_names()
+        )
+        return {name: value for reply in replies for name, value in reply.items()}
 
-    def given_settings(self) -> Mapping[str, object]:
-        given = {line.name.replace("slave", "replica"): line.text for line in self.server_lines()}
-        return picked(given, self._reported_names())
+    def configured_settings(self) -> Mapping[str, object]:
+        configured = {
+            line.name.replace("slave", "replica"): line.text for line in self.server_lines()
+        }
+        return pick(configured, self._reported_names())
 
     # ---- connections ----
 
@@ -216,16 +225,16 @@ class RedisServers(System):
             **({"username": USER, "password": "-"} if self.is_restricted else {}),
         }
 
-    def ask(self, host: str = NODE, port: int = PORT, timeout_s: float = 1) -> Any:
+    def connection(self, host: str = NODE, port: int = PORT, timeout_s: float = 1) -> Any:
         """Returns a redis.Redis whose connection is kept, as in `self.ask().info()`."""
         key = host, port, timeout_s
         if key not in self._connections:
             self._connections[key] = redis.Redis(host, port, **self.driver_options(timeout_s))
         return self._connections[key]
 
-    def order(self, host: str = NODE, port: int = PORT) -> Any:
+    def admin_connection(self, host: str = NODE, port: int = PORT) -> Any:
         """Is like ask(), but waits as long as an operator would."""
-        return self.ask(host, port, OPERATOR_TIMEOUT_S)
+        return self.connection(host, port, OPERATOR_TIMEOUT_S)
 
     def connect(self, host: str) -> RedisConnection:
         """A pool would silently connect again, and behind a proxy to another node."""
@@ -235,7 +244,7 @@ class RedisServers(System):
 
     def master_role(self) -> str:
         try:
-            self.ask().hdel(KEY, "nothing")  # a write that changes nothing
+            self.connection().hdel(KEY, "nothing")  # a write that changes nothing
         except redis.ResponseError:
             return "refusing"
         return "leader"
@@ -243,7 +252,7 @@ class RedisServers(System):
     # ---- replication ----
 
     def replica_role(self) -> str:
-        info = self.ask().info("replication")
+        info = self.connection().info("replication")
         if info.get("master_link_status") == "up":
             return "follower"
 
@@ -262,7 +271,7 @@ class RedisServers(System):
             attempt(write_lines, SYNC_ERROR, [line.partition(" # ")[2].strip()])
 
     def read_local(self) -> Iterable[int]:
-        server = self.order()
+        server = self.admin_connection()
         if server.info("replication").get("master_link_status") == "down":
             error = attempt(SYNC_ERROR.read_text)
             raise Failed("its link to the master is down" + (f": {error}" if error else ""))

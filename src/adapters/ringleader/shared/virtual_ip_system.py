@@ -14,7 +14,7 @@ APP_BLOCKED = (
 APP_OLD_PRIMARY = "Connect to the address in VIP, not to a node."
 
 
-class AddressClient(Client):
+class VirtualIpClient(Client):
     def __init__(self, timeout_s: float) -> None:
         self._timeout_s = timeout_s
 
@@ -25,7 +25,7 @@ class AddressClient(Client):
             return link.recv(64).decode()
 
 
-class MovingAddress(System):
+class VirtualIpSystem(System):
     """The node that holds ADDRESS leads. start() has to call start_service()."""
 
     ports: Mapping[int, str] = {PORT: "service"}
@@ -42,4 +42,4 @@ class MovingAddress(System):
             start_service()
 
     def client(self) -> Client:
-        return AddressClient(self.client_timeout_s)
+        return VirtualIpClient(self.client_timeout_s)

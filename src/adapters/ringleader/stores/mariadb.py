@@ -12,19 +12,19 @@ from ringleader import Client, Failed, Role, UsageError
 from ringleader.config import Reason, Rules
 from ringleader.errors import attempt, wait_until
 from ringleader.formats.mysql import as_lines
-from ringleader.network import Link
+from ringleader.network import Reconnector
 from ringleader.node import MEMBERS, NODE, NODE_DIR, RUN_DIR, log, write_lines
-from ringleader.process import output
+from ringleader.process import run_program
 from ringleader.server import Server
 from ringleader.shared.mysql import (
     AS_ROOT,
+    CONFIG_ERROR,
     DATA,
     DATABASE,
     PORT,
-    REFUSAL,
     SOCKET,
     MariadbClient,
-    MysqlServers,
+    MysqlBase,
     Session,
 )
 
@@ -37,7 +37,7 @@ def create_database(name: str) -> None:
     """The client stops at its first error, and so leaves a database alone that exists."""
     quoted = f"`{name.replace('`', '``')}`"
     script = f"CREATE DATABASE {quoted};\nUSE {quoted};\n{TEMPLATE.read_text('utf-8')}"
-    output("mariadb", *LOGIN, input=script)
+    run_program("mariadb", *LOGIN, input=script)
     log(f"The database {name} exists now.")
 
 
@@ -45,13 +45,13 @@ def create_databases_on_demand(general_log: int) -> None:
     """Only the general log tells which database a client has asked for."""
     seen = set()
     for line in os.fdopen(general_log, errors="replace"):
-        asked = re.search(r"\d Connect\t\S*@\S+ on (.+) using ", line)
-        if asked and asked[1] not in seen:
-            seen.add(asked[1])
-            threading.Thread(target=attempt, args=[create_database, asked[1]], daemon=True).start()
+        match = re.search(r"\d Connect\t\S*@\S+ on (.+) using ", line)
+        if match and match[1] not in seen:
+            seen.add(match[1])
+            threading.Thread(target=attempt, args=[create_database, match[1]], daemon=True).start()
 
 
-class Mariadb(MysqlServers):
+class Mariadb(MysqlBase):
     """One MariaDB server with InnoDB, as the store of a service.
 
     It accepts any user name and password. A database that does not exist is created as soon as
@@ -70,7 +70,7 @@ class Mariadb(MysqlServers):
     has_short_timeouts = False
     ports = {PORT: "mysql"}
 
-    foreign = {"wsrep_cluster_address": "galera", "group_replication_": "mysql"}
+    other_system_prefixes = {"wsrep_cluster_address": "galera", "group_replication_": "mysql"}
     reported = ("wait_timeout", "innodb_lock_wait_timeout")
     rules = Rules(
         replaced={
@@ -81,9 +81,11 @@ class Mariadb(MysqlServers):
 
     def __init__(self, words: Sequence[str] = ()) -> None:
         super().__init__(words)
-        self._local = Link(Session, [NODE])
+        self._local = Reconnector(Session, [NODE])
         if not self.has_file:
-            self.theirs = as_lines({"character_set_server": "utf8mb4"})  # as in Debian's my.cnf
+            self.user_config = as_lines(
+                {"character_set_server": "utf8mb4"}
+            )  # as in Debian's my.cnf
 
     def failover_s(self) -> float:
         return 20
@@ -93,10 +95,12 @@ class Mariadb(MysqlServers):
         has its grant tables, which GRANT needs."""
         command = [*self.command(self.layout(), data), *AS_ROOT, "--skip-networking"]
         with subprocess.Popen(command) as server, open(self.init, "rb") as script:
-            wait_until(lambda: server.poll() is not None or output("mariadb-admin", *LOGIN, "ping"))
+            wait_until(
+                lambda: server.poll() is not None or run_program("mariadb-admin", *LOGIN, "ping")
+            )
             try:
-                output("mariadb", *LOGIN, DATABASE, stdin=script)
-                return output("mariadb-dump", *LOGIN, "--routines", "--hex-blob", DATABASE)
+                run_program("mariadb", *LOGIN, DATABASE, stdin=script)
+                return run_program("mariadb-dump", *LOGIN, "--routines", "--hex-blob", DATABASE)
             except Failed as error:
                 raise UsageError(f"{self.init}: {error}") from None
             finally:
@@ -104,11 +108,11 @@ class Mariadb(MysqlServers):
 
     def _create_data(self) -> None:
         """The folder gets its name last, so a start that is interrupted begins anew."""
-        draft = NODE_DIR / "draft"
-        shutil.rmtree(draft, ignore_errors=True)
-        self.install_mariadb(draft)
-        write_lines(TEMPLATE, [self._run_init(draft)] if self.init else [])
-        draft.rename(DATA)
+        staging = NODE_DIR / "draft"
+        shutil.rmtree(staging, ignore_errors=True)
+        self.install_mariadb(staging)
+        write_lines(TEMPLATE, [self._run_init(staging)] if self.init else [])
+        staging.rename(DATA)
 
     def start(self) -> int:
         if not DATA.exists():
@@ -118,9 +122,9 @@ class Mariadb(MysqlServers):
         pipe = os.open(GENERAL_LOG, os.O_RDWR)  # so it does not end when the server does
         threading.Thread(target=create_databases_on_demand, args=[pipe], daemon=True).start()
 
-        ours = {"skip_grant_tables": "", "general_log": "", "general_log_file": GENERAL_LOG}
-        command = [*self.command([*as_lines(ours), *self.given()]), *AS_ROOT]
-        return Server(command, refusal=REFUSAL).run()
+        managed = {"skip_grant_tables": "", "general_log": "", "general_log_file": GENERAL_LOG}
+        command = [*self.command([*as_lines(managed), *self.user_settings()]), *AS_ROOT]
+        return Server(command, config_error=CONFIG_ERROR).run()
 
     def role(self) -> Role:
         with self._local as server:

@@ -6,10 +6,10 @@ from collections.abc import Iterable, Mapping, Sequence
 from functools import cached_property
 from typing import Any
 
-from ringleader import Client, Library, Refused, Remedies, Role, System
-from ringleader.formats.memcached import MEMCACHED_FILE, as_flag, kept_flags
+from ringleader import Advice, Client, Library, Refused, Role, System
+from ringleader.formats.memcached import MEMCACHED_FILE, as_flag, filter_flags
 from ringleader.node import MEMBERS
-from ringleader.process import output
+from ringleader.process import run_program
 from ringleader.server import Server
 
 pymemcache = Library("pymemcache", errors=("MemcacheError",))
@@ -17,7 +17,9 @@ pymemcache = Library("pymemcache", errors=("MemcacheError",))
 PORT = 11211
 KEY = "ringleader:writes"  # the numbers, with blanks between them
 # An unknown flag is cut before its value.
-REFUSAL = r"""(unrecognized option|Illegal suboption) ['"]([\w-]+)|memcached: (?!unrecognized).+"""
+CONFIG_ERROR = (
+    r"""(unrecognized option|Illegal suboption) ['"]([\w-]+)|memcached: (?!unrecognized).+"""
+)
 
 # The flags that set a number of `stats settings`, and the factor between their units.
 NUMBERS = {
@@ -47,16 +49,16 @@ class Memcached(System):
     has_short_timeouts = False
     ports = {PORT: "memcached"}
     server_pattern = f"memcached --port={PORT}"
-    remedies = Remedies(lost_on_restart="Memcached keeps nothing on a disk")
+    advice = Advice(lost_on_restart="Memcached keeps nothing on a disk")
 
     def __init__(self, words: Sequence[str] = ()) -> None:
         super().__init__(words)
-        layers = self.config.parse(MEMCACHED_FILE, lambda file: list(kept_flags(file)))
+        layers = self.config.parse(MEMCACHED_FILE, lambda file: list(filter_flags(file)))
         self.flags = [flag for flags in layers for flag in flags]
         self.flags += [as_flag(name, value) for name, value in self.overrides.items()]
 
     def version(self) -> str:
-        return f"Memcached {output('memcached', '--version').split()[1]}"
+        return f"Memcached {run_program('memcached', '--version').split()[1]}"
 
     def running_version(self) -> str:
         return f"Memcached {self.server.version().decode().split()[0]}"
@@ -74,8 +76,8 @@ class Memcached(System):
 
     def start(self) -> int:
         as_root = ["--user=root"] if os.getuid() == 0 else []  # it refuses root unless it is told
-        ours = [f"--port={PORT}", "--listen=0.0.0.0", "--threads=1", *as_root]
-        return Server(["memcached", *ours, *self.flags], refusal=REFUSAL).run()
+        managed = [f"--port={PORT}", "--listen=0.0.0.0", "--threads=1", *as_root]
+        return Server(["memcached", *managed, *self.flags], config_error=CONFIG_ERROR).run()
 
     @cached_property
     def server(self) -> Any:
@@ -92,13 +94,15 @@ class Memcached(System):
         return Role("leader")
 
     def read_settings(self) -> Mapping[str, object]:
-        told = {
+        reported = {
             name.decode(): value.decode() if isinstance(value, bytes) else value
             for name, value in self.server.stats("settings").items()
         }
-        return {name: told[name] for name in ("maxbytes", "maxconns", "evictions", "idle_timeout")}
+        return {
+            name: reported[name] for name in ("maxbytes", "maxconns", "evictions", "idle_timeout")
+        }
 
-    def given_settings(self) -> Mapping[str, object]:
+    def configured_settings(self) -> Mapping[str, object]:
         numbers = {
             name: int(number[1]) * factor
             for name, (pattern, factor) in NUMBERS.items()

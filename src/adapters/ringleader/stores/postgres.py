@@ -7,10 +7,15 @@ from dataclasses import replace
 
 from ringleader import Failed
 from ringleader.config import ConfigFile, Reason
-from ringleader.formats.postgres import HBA_FILE, SERVER_FILE, kept_parameters, kept_with_parts
+from ringleader.formats.postgres import (
+    HBA_FILE,
+    SERVER_FILE,
+    filter_parameters,
+    filter_with_includes,
+)
 from ringleader.node import NODE_DIR, log
-from ringleader.settings import Tree, merged
-from ringleader.shared.postgres import DATA, SCHEMA, PostgresServers, create_login, psql
+from ringleader.settings import Tree, merge
+from ringleader.shared.postgres import DATA, SCHEMA, PostgresBase, create_login, psql
 
 ONE_SERVER_FILE = replace(SERVER_FILE, address=lambda file: {})
 LOG_PREFIX = "%m [%p] %q%u@%d "
@@ -30,13 +35,13 @@ def create_missing(line: str) -> None:
         log(str(error))
 
 
-def kept_without_standbys(file: ConfigFile, settings: Tree) -> Tree:
+def filter_without_standbys(file: ConfigFile, settings: Tree) -> Tree:
     if settings.pop("synchronous_standby_names", ""):
-        file.leave_out("synchronous_standby_names", Reason.PEERS)
-    return kept_parameters(file, settings)
+        file.mark_dropped("synchronous_standby_names", Reason.PEERS)
+    return filter_parameters(file, settings)
 
 
-class Postgres(PostgresServers):
+class Postgres(PostgresBase):
     """One PostgreSQL server, which accepts any password. A role or a database that does not exist
     is created as soon as somebody has asked for it: that attempt fails, and a later one succeeds.
     Every such role is a superuser. What `init` creates is in each database.
@@ -56,13 +61,13 @@ class Postgres(PostgresServers):
     def __init__(self, words: Sequence[str] = ()) -> None:
         super().__init__(words)
         files = self.config.files(ONE_SERVER_FILE)
-        theirs = (kept_with_parts(file, kept_without_standbys) for file in files)
-        self.parameters = merged(*theirs, self.overrides)
+        user_config = (filter_with_includes(file, filter_without_standbys) for file in files)
+        self.parameters = merge(*user_config, self.overrides)
 
     def failover_s(self) -> float:
         return 20
 
-    def fill(self) -> None:
+    def initialize_database(self) -> None:
         if self.init:
             psql("--dbname=template1", *self.init_flags)
             psql("--dbname=template1", script="drop database postgres; create database postgres")
@@ -80,7 +85,7 @@ class Postgres(PostgresServers):
     def read_settings(self) -> Mapping[str, object]:
         return self.read_parameters("tcp_keepalives_idle", *self.overrides)
 
-    def given_settings(self) -> Mapping[str, object]:
+    def configured_settings(self) -> Mapping[str, object]:
         """A keepalive of 0 stands for the kernel's, and is read as that."""
         names = (name for name in self.overrides if not name.startswith("tcp_"))
-        return self.given_parameters(self.parameters, *names)
+        return self.configured_parameters(self.parameters, *names)

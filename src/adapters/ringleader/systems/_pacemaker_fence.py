@@ -16,14 +16,14 @@ METADATA = """<resource-agent name="fence_ringleader">
 
 
 def main() -> None:
-    given = dict(line.strip().partition("=")[::2] for line in sys.stdin)
-    action = given["action"]
+    arguments = dict(line.strip().partition("=")[::2] for line in sys.stdin)
+    action = arguments["action"]
     if action == "metadata":
         print(METADATA)
     elif action != "monitor":
         if action != "on":
-            time.sleep(seconds(given.get("delay")))
-        fence(action, given["nodename"])
+            time.sleep(seconds(arguments.get("delay")))
+        fence(action, arguments["nodename"])
 
 
 if __name__ == "__main__":

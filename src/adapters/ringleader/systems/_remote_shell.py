@@ -9,17 +9,17 @@ import threading
 
 from ringleader.errors import attempt
 from ringleader.node import RUN_DIR
-from ringleader.process import not_root, write_launcher
+from ringleader.process import unprivileged_prefix, write_launcher
 
 PORT = 2222
 _TIMEOUT_S = 100
-_NO_ANSWER = 255, ""  # as from ssh
+_NO_REPLY = 255, ""  # as from ssh
 
 
 class _Session(socketserver.StreamRequestHandler):
     def handle(self) -> None:
         """Runs a line in a shell, and answers with the exit status, a newline and the output."""
-        command = [*not_root(), "sh", "-c", self.rfile.readline().decode()]
+        command = [*unprivileged_prefix(), "sh", "-c", self.rfile.readline().decode()]
         done = subprocess.run(command, stdout=subprocess.PIPE)
         attempt(self.wfile.write, b"%d\n%s" % (done.returncode, done.stdout))
 
@@ -40,15 +40,15 @@ def run_on(node: str, command: str) -> tuple[int, str]:
     """Returns the exit status and the output."""
     with socket.create_connection((node, PORT), _TIMEOUT_S) as connection:
         connection.sendall(f"{command}\n".encode())
-        status, _, said = connection.makefile(errors="replace").read().partition("\n")
-    return (int(status), said) if status else _NO_ANSWER
+        status, _, output = connection.makefile(errors="replace").read().partition("\n")
+    return (int(status), output) if status else _NO_REPLY
 
 
 def _ssh() -> int:
     """It is called as `ssh -o Batchmode=yes -q HOST COMMAND...`."""
     host, *command = sys.argv[4:]
-    status, said = attempt(run_on, host, " ".join(command)) or _NO_ANSWER
-    print(said, end="")
+    status, output = attempt(run_on, host, " ".join(command)) or _NO_REPLY
+    print(output, end="")
     return status
 
 

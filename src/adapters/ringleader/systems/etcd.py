@@ -11,12 +11,12 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 from ringleader import (
+    Advice,
     Client,
     Cost,
     Failed,
     Library,
     Refused,
-    Remedies,
     Role,
     System,
     UsageError,
@@ -29,21 +29,21 @@ from ringleader.formats.etcd import (
     PEER_URLS,
     VARIABLES_FILE,
     YAML_FILE,
-    kept_variables,
-    kept_yaml,
+    filter_variables,
+    filter_yaml,
 )
 from ringleader.membership import (
+    activate_spare,
     become_spare,
-    began_as,
-    begin_as,
-    end_spare,
+    choose_successor,
+    register_as,
+    registered_as,
     require_spare,
     spare_option,
-    successor,
 )
-from ringleader.network import Link
+from ringleader.network import Reconnector
 from ringleader.node import (
-    HOME,
+    CLIENT_HOSTS,
     NODE,
     NODE_DIR,
     NODES,
@@ -51,29 +51,29 @@ from ringleader.node import (
     RUN_DIR,
     SHARED_DIR,
     SPARE,
-    Mark,
+    Marker,
     address_of,
     write_lines,
 )
 from ringleader.options import parse_flags
-from ringleader.process import output
+from ringleader.process import run_program
 from ringleader.programs import require_next_minor
-from ringleader.server import Server, has_exited, start_again, stop_server
-from ringleader.settings import Tree, merged, picked, seconds, typed
+from ringleader.server import Server, has_exited, start_server, stop_server
+from ringleader.settings import Tree, merge, parse_value, pick, seconds
 from ringleader.shared.etcd import (
     CLIENT_PORT,
     PEER_PORT,
     as_flags,
     change_members,
+    gateway_request,
     initial_cluster,
     joining_flags,
     member_settings,
     node_of,
-    order,
     peer_url,
     replace_etcd_member,
 )
-from ringleader.shared.http import ask_http
+from ringleader.shared.http import http_request
 
 etcd3 = Library(
     "etcd3", errors=("exceptions.Etcd3Exception", "watch.grpc.RpcError"), title="python-etcd3"
@@ -83,12 +83,12 @@ DATA = NODE_DIR / "data"
 JOINED = NODE_DIR / "joined"  # the flags of a member that was added later
 SNAPSHOT = SHARED_DIR / "snapshot.db"
 SNAPSHOT_VOTERS = SHARED_DIR / "snapshot-voters"
-FORCES_NEW_CLUSTER = Mark("force-new-cluster", RUN_DIR)
+FORCES_NEW_CLUSTER = Marker("force-new-cluster", RUN_DIR)
 
 PREFIX = "ringleader/writes/"  # of our clients' keys
 QUOTA = "quota-backend-bytes"
 ROLES = {"StateLeader": "leader", "StateFollower": "follower"}
-REFUSAL = r'error verifying flags, (.*)\. See|verify flags","error":"(.*)"| C \| \S+ (.*)'
+CONFIG_ERROR = r'error verifying flags, (.*)\. See|verify flags","error":"(.*)"| C \| \S+ (.*)'
 
 
 def environment(settings: Mapping[str, object]) -> dict[str, str]:
@@ -104,12 +104,12 @@ def environment(settings: Mapping[str, object]) -> dict[str, str]:
 
 def raft_status() -> Any:
     """`etcdctl endpoint status` shows no candidates, and does not answer while the disk hangs."""
-    return ask_http(NODE, CLIENT_PORT, "/debug/vars")["raft.status"]
+    return http_request(NODE, CLIENT_PORT, "/debug/vars")["raft.status"]
 
 
 def members(host: str = NODE) -> dict[str, Tree]:
     """Returns them by their nodes. It needs no leader."""
-    return {node_of(member): member for member in ask_http(host, PEER_PORT, "/members")}
+    return {node_of(member): member for member in http_request(host, PEER_PORT, "/members")}
 
 
 def voters_among(members: Mapping[str, Tree]) -> list[str]:
@@ -120,7 +120,9 @@ def change_member(verb: str, node: str) -> None:
     if not (member := members().get(node)):
         raise Refused(f"{node} is no member")
     hosts = PEERS if node == NODE else [NODE]
-    change_members(lambda host: order(host, f"cluster/member/{verb}", ID=member["id"]), hosts)
+    change_members(
+        lambda host: gateway_request(host, f"cluster/member/{verb}", ID=member["id"]), hosts
+    )
 
 
 def numbers_in(entries: Iterable[tuple[bytes, int]]) -> list[int]:
@@ -137,11 +139,11 @@ def new_cluster_token() -> str:
     """Returns that of the latest cluster from the snapshot, unless this node has been in it."""
     stem = f"restored-{SNAPSHOT.stat().st_mtime_ns}"
     number = 0
-    while Mark(f"{stem}-{number + 1}") or Mark(f"{stem}-{number}-{NODE}"):
+    while Marker(f"{stem}-{number + 1}") or Marker(f"{stem}-{number}-{NODE}"):
         number += 1
 
-    Mark(f"{stem}-{number}").set()
-    Mark(f"{stem}-{number}-{NODE}").set()
+    Marker(f"{stem}-{number}").set()
+    Marker(f"{stem}-{number}-{NODE}").set()
     return f"{stem}-{number}"
 
 
@@ -176,7 +178,7 @@ class Etcd(System):
     has_lookup = True
     procedures = {"wipe": "rejoin"}
     cost = Cost(millicores=140, memory_mib=90, disk_mib=130)
-    remedies = Remedies(
+    advice = Advice(
         downtime="for quicker elections, see `--election-timeout`; "
         "for fewer, see `--pre-vote` [pre-vote!=true]",
         app_blocked="Give each request a deadline, and turn on gRPC's keepalive. A watch should "
@@ -190,26 +192,28 @@ class Etcd(System):
     def __init__(self, words: Sequence[str] = ()) -> None:
         super().__init__(words)
         self.overrides = {name: value or "true" for name, value in self.overrides.items()}
-        yamls = self.config.parse(YAML_FILE, kept_yaml)
-        variables = self.config.parse(VARIABLES_FILE, kept_variables)
+        yamls = self.config.parse(YAML_FILE, filter_yaml)
+        variables = self.config.parse(VARIABLES_FILE, filter_variables)
         if yamls and variables:
             raise UsageError("etcd ignores its variables if it has a YAML file: give only that")
 
         self.has_yaml = bool(yamls)
-        theirs = merged(*yamls, *variables)
-        self.theirs = {name: value for name, value in theirs.items() if name not in self.overrides}
+        user_config = merge(*yamls, *variables)
+        self.user_config = {
+            name: value for name, value in user_config.items() if name not in self.overrides
+        }
         self._members: dict[str, Tree] = {}
         self._voters_differ = False
 
     def version(self) -> str:
-        text = output("etcd", "--version", env=environment({}))
+        text = run_program("etcd", "--version", env=environment({}))
         return "etcd " + text.partition("Version:")[2].split()[0]
 
     def check_upgrade(self, old: str, new: str) -> None:
         require_next_minor(old, new)
 
     def failover_s(self) -> float:
-        timeout_ms = (self.theirs | self.overrides).get("election-timeout", 1000)
+        timeout_ms = (self.user_config | self.overrides).get("election-timeout", 1000)
         return 2 * seconds(timeout_ms, unit_s=0.001) + 1
 
     def variables(self) -> Mapping[str, str]:
@@ -226,17 +230,17 @@ class Etcd(System):
         if self.overrides:
             try:
                 flags = as_flags(self.overrides)
-                output("etcd", "--version", *flags, reason=" -", env=environment({}))
+                run_program("etcd", "--version", *flags, reason=" -", env=environment({}))
             except Failed as error:
                 raise UsageError(error) from None
 
     def _command(self) -> list[str]:
-        own = {
+        identity = {
             "name": self.config.identity_owner("name"),
             PEER_URLS: peer_url(self.config.identity_owner(PEER_URLS)),
             "data-dir": str(DATA),
         }
-        flags = member_settings(began_as("member")) | own | self.overrides
+        flags = member_settings(registered_as("member")) | identity | self.overrides
         if JOINED.exists():
             flags |= parse_flags(JOINED.read_text().split())
         if FORCES_NEW_CLUSTER:
@@ -248,15 +252,19 @@ class Etcd(System):
 
         # With a file, etcd ignores all other flags.
         path = RUN_DIR / "etcd.conf.yml"
-        ours = {name: typed(value) for name, value in flags.items()} | {"enable-grpc-gateway": True}
-        write_lines(path, [json.dumps(self.theirs | ours, default=str)])
+        managed = {name: parse_value(value) for name, value in flags.items()} | {
+            "enable-grpc-gateway": True
+        }
+        write_lines(path, [json.dumps(self.user_config | managed, default=str)])
         return ["etcd", f"--name={NODE}", f"--config-file={path}"]
 
     def start(self) -> int:
-        begin_as("spare" if self.spare else "member")
-        popen = {"cwd": NODE_DIR, "env": environment({} if self.has_yaml else self.theirs)}
-        refusal = REFUSAL if self.config_files else ""
-        return Server(self._command, refusal=refusal, settings=self.theirs, popen=popen).run()
+        register_as("spare" if self.spare else "member")
+        popen = {"cwd": NODE_DIR, "env": environment({} if self.has_yaml else self.user_config)}
+        config_error = CONFIG_ERROR if self.config_files else ""
+        return Server(
+            self._command, config_error=config_error, settings=self.user_config, popen=popen
+        ).run()
 
     # ---- watching ----
 
@@ -278,23 +286,25 @@ class Etcd(System):
     def read_local(self) -> Iterable[int]:
         """A serializable read is answered from the member's own store."""
         first, end = (b64encode(key.encode()).decode() for key in (PREFIX, f"{PREFIX}~"))
-        reply = order(NODE, "kv/range", key=first, range_end=end, serializable=True)
+        reply = gateway_request(NODE, "kv/range", key=first, range_end=end, serializable=True)
         return numbers_in((b64decode(kv["key"]), int(kv["version"])) for kv in reply.get("kvs", ()))
 
     def running_version(self) -> str:
-        return f"etcd {ask_http(NODE, CLIENT_PORT, '/version', timeout_s=5)['etcdserver']}"
+        return f"etcd {http_request(NODE, CLIENT_PORT, '/version', timeout_s=5)['etcdserver']}"
 
     def read_settings(self) -> Mapping[str, object]:
         """Its timeouts cannot be asked for."""
-        metrics = ask_http(NODE, CLIENT_PORT, "/metrics", timeout_s=10)
+        metrics = http_request(NODE, CLIENT_PORT, "/metrics", timeout_s=10)
         quota = re.search(r"\netcd_server_quota_backend_bytes (\S+)", metrics)
         return {QUOTA: int(float(quota[1]))} if quota else {}
 
-    def given_settings(self) -> Mapping[str, object]:
+    def configured_settings(self) -> Mapping[str, object]:
         usage = subprocess.run(["etcd", "-h"], capture_output=True, text=True, env=environment({}))
-        given = dict(re.findall(r"--(\S+) '(\w+)'", usage.stdout + usage.stderr)) | self.theirs
-        names = (*ELECTION_SETTINGS, *sorted(self.theirs.keys() & {"unsafe-no-fsync", QUOTA}))
-        settings = picked(given, names) | self.overrides
+        configured = (
+            dict(re.findall(r"--(\S+) '(\w+)'", usage.stdout + usage.stderr)) | self.user_config
+        )
+        names = (*ELECTION_SETTINGS, *sorted(self.user_config.keys() & {"unsafe-no-fsync", QUOTA}))
+        settings = pick(configured, names) | self.overrides
         if str(settings.get(QUOTA)) == "0":  # it stands for the default
             del settings[QUOTA]
         return settings
@@ -313,9 +323,11 @@ class Etcd(System):
 
         others = [node for node in voters_among(known) if node != NODE]
         others.sort(key=lambda node: -raft["progress"][f"{known[node]['id']:x}"]["match"])
-        heir = successor(others, target)
-        order(NODE, "maintenance/transfer-leadership", timeout_s=10, targetID=known[heir]["id"])
-        return f"the leadership has moved to {heir}"
+        successor = choose_successor(others, target)
+        gateway_request(
+            NODE, "maintenance/transfer-leadership", timeout_s=10, targetID=known[successor]["id"]
+        )
+        return f"the leadership has moved to {successor}"
 
     @action
     def rejoin(self) -> str:
@@ -328,7 +340,7 @@ class Etcd(System):
             return f"etcd still runs on {NODE}, so the member was not replaced"
 
         prepare_new_member(replace_etcd_member())
-        start_again()
+        start_server()
         return f"{NODE} was removed and added as a new member"
 
     @action
@@ -336,7 +348,8 @@ class Etcd(System):
         """`etcdctl member add --learner`, which does not start the target"""
         urls = [peer_url(target)]
         change_members(
-            lambda host: order(host, "cluster/member/add", peerURLs=urls, isLearner=True), [NODE]
+            lambda host: gateway_request(host, "cluster/member/add", peerURLs=urls, isLearner=True),
+            [NODE],
         )
         return f"{target} was added as a learner"
 
@@ -348,7 +361,7 @@ class Etcd(System):
         is_expected = NODE in known and not known[NODE].get("name")
 
         prepare_new_member(joining_flags(known) if is_expected else replace_etcd_member())
-        end_spare()
+        activate_spare()
         return f"{NODE} starts as a new member"
 
     @action
@@ -373,7 +386,7 @@ class Etcd(System):
     @action
     def defrag(self) -> str:
         """`etcdctl defrag`"""
-        order(NODE, "maintenance/defragment", timeout_s=30)
+        gateway_request(NODE, "maintenance/defragment", timeout_s=30)
         return f"{NODE} is defragmented"
 
     @action
@@ -381,7 +394,7 @@ class Etcd(System):
         """Restarts this member with that flag, once, so that it is the only one."""
         stop_server(limit_s=20)  # well within the patience of a run
         FORCES_NEW_CLUSTER.set()
-        start_again()
+        start_server()
         return f"{NODE} starts as the only member"
 
     @action
@@ -389,7 +402,7 @@ class Etcd(System):
         """`etcdctl snapshot save`, to a place that no fault reaches. It needs etcd-client."""
         voters = voters_among(members())
         save = ("snapshot", "save", SNAPSHOT, "--command-timeout=30s")
-        output("etcdctl", *save, env=environment({}))
+        run_program("etcdctl", *save, env=environment({}))
         write_lines(SNAPSHOT_VOTERS, voters)
         return "a snapshot is saved"
 
@@ -413,12 +426,14 @@ class Etcd(System):
         }
         shutil.rmtree(restored, ignore_errors=True)
         program = shutil.which(self.choose_program("etcdutl", "etcdctl")) or "etcdctl"
-        output(program, "snapshot", "restore", SNAPSHOT, *as_flags(settings), env=environment({}))
+        run_program(
+            program, "snapshot", "restore", SNAPSHOT, *as_flags(settings), env=environment({})
+        )
 
         stop_server()
         prepare_new_member(joining_flags(voters))
         restored.rename(DATA)
-        start_again()
+        start_server()
         return f"{NODE} starts from the snapshot"
 
 
@@ -427,7 +442,7 @@ class EtcdClient(Client):
 
     def __init__(self, timeout_s: float) -> None:
         self._timeout_s = timeout_s
-        self._server = Link(self._connect, HOME)
+        self._server = Reconnector(self._connect, CLIENT_HOSTS)
 
     def _connect(self, host: str) -> Any:
         """The driver does not tell a connection that was refused from one that broke later."""

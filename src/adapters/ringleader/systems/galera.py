@@ -8,31 +8,39 @@ from collections.abc import Iterable, Mapping, Sequence
 from contextlib import closing
 from pathlib import Path
 
-from ringleader import Client, Cost, Failed, Refused, Remedies, Role, UsageError, action
+from ringleader import Advice, Client, Cost, Failed, Refused, Role, UsageError, action
 from ringleader.config import ConfigFile, Reason, Rules
 from ringleader.errors import attempt, wait_until
 from ringleader.formats.mysql import Setting, as_lines, is_off, option_file, value_of
-from ringleader.membership import began_as, begin_as
-from ringleader.network import Link
+from ringleader.membership import register_as, registered_as
+from ringleader.network import Reconnector
 from ringleader.node import (
-    HOME,
+    CLIENT_HOSTS,
     IP,
     KIND,
     NODE,
     NODE_DIR,
     RUN_DIR,
-    SHORT,
+    USE_SHORT_TIMEOUTS,
     WAS_READY,
-    Mark,
+    Marker,
     log,
     write_lines,
 )
-from ringleader.process import not_root, output, require
+from ringleader.process import require_program, run_program, unprivileged_prefix
 from ringleader.proxy import proxies
-from ringleader.server import Server, has_exited, server_pid, start_again, stop_server
-from ringleader.settings import picked, seconds
+from ringleader.server import Server, has_exited, server_pid, start_server, stop_server
+from ringleader.settings import pick, seconds
 from ringleader.shared.health_check import serve_health_check
-from ringleader.shared.mysql import DATA, PORT, REFUSAL, MariadbClient, MysqlCluster, Session, order
+from ringleader.shared.mysql import (
+    CONFIG_ERROR,
+    DATA,
+    PORT,
+    MariadbClient,
+    MysqlCluster,
+    Session,
+    admin_query,
+)
 
 DEFAULTS = {"binlog_format": "row", "innodb_autoinc_lock_mode": 2, "wsrep_on": "on"}
 OPTIONS = "wsrep_provider_options"
@@ -43,7 +51,7 @@ SHORT_OPTIONS = {
 }
 OPTION_RULES = Rules(
     replaced={Reason.PROCESS: "gcache.size"},
-    left_out={
+    dropped={
         Reason.ADDRESS: "base_host *_port *_addr ist.recv_bind",
         Reason.PEERS: "pc.bootstrap",
         Reason.PATH: "base_dir gcache.dir gcache.name",
@@ -55,9 +63,9 @@ OPTION_RULES = Rules(
 PROVIDER_FOLDERS = "lib/galera", "lib64/galera-4", "lib"  # within an installation
 STATUS = "show global status like 'wsrep%'"
 SAVED_STATE = DATA / "grastate.dat"
-RECEIVES_COPY = Mark("sst_in_progress", DATA)  # the script of a state transfer sets it
-NEW_CLUSTER = Mark("new-cluster", RUN_DIR)  # for the next start of the server
-ARBITER_SYNCED = Mark("arbiter-synced", RUN_DIR)
+SST_IN_PROGRESS = Marker("sst_in_progress", DATA)  # the script of a state transfer sets it
+NEW_CLUSTER = Marker("new-cluster", RUN_DIR)  # for the next start of the server
+ARBITER_SYNCED = Marker("arbiter-synced", RUN_DIR)
 
 
 def split_options(text: str) -> dict[str, str]:
@@ -84,10 +92,10 @@ def with_galera(server: str, text: str) -> str:
 
 
 def cluster_address() -> str:
-    return "gcomm://" + ",".join(began_as("member", "arbiter", "spare"))
+    return "gcomm://" + ",".join(registered_as("member", "arbiter", "spare"))
 
 
-def note_arbiter_state(line: str) -> None:
+def record_arbiter_state(line: str) -> None:
     if shift := re.search(r"Shifting \S+ -> (\S+)", line):
         (ARBITER_SYNCED.set if shift[1] == "SYNCED" else ARBITER_SYNCED.clear)()
 
@@ -99,7 +107,7 @@ def runs_new_cluster() -> bool:
 def restart_as_new_cluster() -> None:
     """Ends a server that waits for a Primary component. It has not opened its tables yet."""
     if has_exited():
-        start_again()
+        start_server()
     elif not runs_new_cluster():
         os.kill(server_pid(), signal.SIGKILL)
 
@@ -137,7 +145,7 @@ class Galera(MysqlCluster):
     ports = {PORT: "mysql", 4567: "galera", 4568: "galera-ist", 4444: "galera-sst"}
     procedures = {"full-disk": "rejoin"}
     cost = Cost(millicores=115, memory_mib=170, disk_mib=60)
-    remedies = Remedies(
+    advice = Advice(
         downtime="to drop a silent member sooner, see `evs.suspect_timeout`",
         app_blocked="Set timeouts for connecting and for reading.",
         app_silent_node="Connect to another member after a failure.",
@@ -148,7 +156,7 @@ class Galera(MysqlCluster):
         option_file("wsrep_node_name", "wsrep_node_address report_host bind_address server_id"),
     )
     cluster_wide = ("wsrep_cluster_name", "wsrep_sst_method")
-    foreign = {"group_replication_": "mysql"}
+    other_system_prefixes = {"group_replication_": "mysql"}
     reported = ("wsrep_cluster_name", "wsrep_sync_wait", "wsrep_sst_method")
     rules = Rules(
         replaced={
@@ -158,45 +166,47 @@ class Galera(MysqlCluster):
             Reason.PROCESS: "innodb_log_file_size",
             Reason.ACCESS: "wsrep_sst_auth",
         },
-        left_out={Reason.PEERS: "wsrep_sst_donor wsrep_new_cluster wsrep_start_position"},
+        dropped={Reason.PEERS: "wsrep_sst_donor wsrep_new_cluster wsrep_start_position"},
     )
 
     def __init__(self, words: Sequence[str] = ()) -> None:
         super().__init__(words)
-        self._local = Link(Session, [NODE])
-        self.cluster_name = value_of(self.given(), "wsrep_cluster_name", "ring")
-        if is_off(value_of(self.given(), "wsrep_on")):
+        self._local = Reconnector(Session, [NODE])
+        self.cluster_name = value_of(self.user_settings(), "wsrep_cluster_name", "ring")
+        if is_off(value_of(self.user_settings(), "wsrep_on")):
             raise UsageError("wsrep_on is off, so these servers would form no cluster")
 
-        self.given_options = split_options(value_of(self.theirs, OPTIONS))
+        self.configured_options = split_options(value_of(self.user_config, OPTIONS))
         for line in as_lines(self.overrides):
             if line.name == OPTIONS:
-                self.given_options |= split_options(self.overrides.pop(line.spelling))
+                self.configured_options |= split_options(self.overrides.pop(line.spelling))
             elif "." in line.name:
-                self.given_options[line.name] = self.overrides.pop(line.spelling)
+                self.configured_options[line.name] = self.overrides.pop(line.spelling)
 
         # Galera demands that its timeouts fit each other, so ours are not mixed with a file's.
-        is_short = SHORT and "evs." not in value_of(self.theirs, OPTIONS)
-        self.provider_options = (SHORT_OPTIONS if is_short else {}) | self.given_options
-        self.list_defaults(DEFAULTS, (line.name for line in self.given()))
-        self.list_defaults(["gcache.size"], self.given_options)
+        is_short = USE_SHORT_TIMEOUTS and "evs." not in value_of(self.user_config, OPTIONS)
+        self.provider_options = (SHORT_OPTIONS if is_short else {}) | self.configured_options
+        self.list_defaults(DEFAULTS, (line.name for line in self.user_settings()))
+        self.list_defaults(["gcache.size"], self.configured_options)
 
     def adapt(self, file: ConfigFile, line: Setting) -> Iterable[Setting]:
         if line.name == OPTIONS:
-            options = file.kept(split_options(line.value), OPTION_RULES)
+            options = file.filter(split_options(line.value), OPTION_RULES)
             return [Setting(OPTIONS, join_options(options))]
 
-        is_shipped = line.value in ("rsync", "rsync_wan", "mariabackup")
-        if line.name == "wsrep_sst_method" and not is_shipped and not self.run_commands:
-            file.replace(line.name, Reason.COMMAND)
+        is_builtin = line.value in ("rsync", "rsync_wan", "mariabackup")
+        if line.name == "wsrep_sst_method" and not is_builtin and not self.run_commands:
+            file.mark_replaced(line.name, Reason.COMMAND)
             return []
         if line.name == "wsrep_sst_auth":
             line = Setting(line.name, line.value.partition(":")[2])  # the part that is secret
         return super().adapt(file, line)
 
     def version(self) -> str:
-        require("rsync")
-        return with_galera(super().version(), output("garbd", "--version").partition("INFO:")[2])
+        require_program("rsync")
+        return with_galera(
+            super().version(), run_program("garbd", "--version").partition("INFO:")[2]
+        )
 
     def running_version(self) -> str:
         if KIND == "arbiter":
@@ -204,7 +214,7 @@ class Galera(MysqlCluster):
         return with_galera(super().running_version(), status_of(NODE)["wsrep_provider_version"])
 
     def failover_s(self) -> float:
-        options = {**self.provider_options, **self.in_force}
+        options = {**self.provider_options, **self.effective_settings}
         return seconds(options.get("evs.suspect_timeout", "PT5S")) + 5
 
     # ---- starting ----
@@ -212,18 +222,23 @@ class Galera(MysqlCluster):
     def check_options(self) -> None:
         super().check_options()
         has_backup = shutil.which("mariadb-backup") and shutil.which("socat")
-        if value_of(self.given(), "wsrep_sst_method") == "mariabackup" and not has_backup:
+        if value_of(self.user_settings(), "wsrep_sst_method") == "mariabackup" and not has_backup:
             raise UsageError("mariabackup is not installed: sudo apt install mariadb-backup socat")
 
     def _provider(self) -> Path:
         """The library comes with garbd, unless a folder of `programs` has one beside it."""
-        prefixes = *(one.parent for one in self.program_folders), require("garbd").parents[1]
-        folders = (prefix / one for prefix in (*prefixes, Path("/usr")) for one in PROVIDER_FOLDERS)
+        prefixes = (
+            *(item.parent for item in self.program_folders),
+            require_program("garbd").parents[1],
+        )
+        folders = (
+            prefix / item for prefix in (*prefixes, Path("/usr")) for item in PROVIDER_FOLDERS
+        )
         libraries = [folder / "libgalera_smm.so" for folder in folders]
         return next(filter(Path.exists, libraries), libraries[-1])
 
     def _server_command(self) -> list[str]:
-        ours = {
+        managed = {
             **DEFAULTS,
             "wsrep_provider": self._provider(),
             "wsrep_cluster_name": self.cluster_name,
@@ -234,12 +249,15 @@ class Galera(MysqlCluster):
         }
         options = Setting(OPTIONS, join_options({"gcache.size": "16M", **self.provider_options}))
         # As root, the rsync that copies the data would turn into `nobody`.
-        command = [*not_root(), *self.command([*as_lines(ours), *self.given(), options])]
+        command = [
+            *unprivileged_prefix(),
+            *self.command([*as_lines(managed), *self.user_settings(), options]),
+        ]
 
         if SAVED_STATE.exists():  # what Debian's unit does with galera_recovery
-            said = attempt(output, *command, "--wsrep-recover") or ""
-            log(said.rstrip())
-            for position in re.findall(r"Recovered position: (\S+)", said):
+            text = attempt(run_program, *command, "--wsrep-recover") or ""
+            log(text.rstrip())
+            for position in re.findall(r"Recovered position: (\S+)", text):
                 command.append(f"--wsrep-start-position={position}")
 
         if NEW_CLUSTER:
@@ -248,7 +266,7 @@ class Galera(MysqlCluster):
         return command
 
     def _run_arbiter(self) -> int:
-        wait_until(lambda: WAS_READY or is_synced(began_as("member")[-1]), every_s=0.3)
+        wait_until(lambda: WAS_READY or is_synced(registered_as("member")[-1]), every_s=0.3)
         options = {  # it refuses those that concern data
             name: value
             for name, value in self.provider_options.items()
@@ -262,23 +280,25 @@ class Galera(MysqlCluster):
             f"--workdir={NODE_DIR}",
             f"--options={join_options(options)}",
         ]
-        return Server(command, on_line=note_arbiter_state, on_exit=ARBITER_SYNCED.clear).run()
+        return Server(command, on_line=record_arbiter_state, on_exit=ARBITER_SYNCED.clear).run()
 
     def start(self) -> int:
-        begin_as("spare" if self.spare else KIND)
+        register_as("spare" if self.spare else KIND)
         if KIND == "arbiter":
             return self._run_arbiter()
 
         DATA.mkdir(exist_ok=True)
-        founders = began_as("member")
-        if not WAS_READY and founders[0] == NODE:
+        initial_members = registered_as("member")
+        if not WAS_READY and initial_members[0] == NODE:
             self.install_mariadb(DATA, self.init_script())
             NEW_CLUSTER.set()
         elif not WAS_READY:  # one after the other, because a donor serves one copy at a time
-            wait_until(lambda: is_synced(founders[founders.index(NODE) - 1]), every_s=0.3)
+            wait_until(
+                lambda: is_synced(initial_members[initial_members.index(NODE) - 1]), every_s=0.3
+            )
 
         serve_health_check(lambda: is_synced(NODE))
-        return Server(self._server_command, "on-abort", refusal=REFUSAL).run()
+        return Server(self._server_command, "on-abort", config_error=CONFIG_ERROR).run()
 
     # ---- watching ----
 
@@ -292,7 +312,7 @@ class Galera(MysqlCluster):
 
         status = attempt(self._status)
         if not status:  # a server that receives a full copy accepts no connection yet
-            return Role("syncing") if RECEIVES_COPY and not has_exited() else None
+            return Role("syncing") if SST_IN_PROGRESS and not has_exited() else None
         if status["wsrep_cluster_status"] != "Primary":
             return Role(status["wsrep_cluster_status"].lower())
         return Role("leader" if status["wsrep_ready"] == "ON" else "syncing")
@@ -300,8 +320,10 @@ class Galera(MysqlCluster):
     def can_fail_over(self) -> bool:
         if KIND == "arbiter":
             return True
-        is_whole = int(self._status()["wsrep_cluster_size"]) >= len(began_as("member", "arbiter"))
-        return is_whole and all(map(is_synced, began_as("member")))
+        is_complete = int(self._status()["wsrep_cluster_size"]) >= len(
+            registered_as("member", "arbiter")
+        )
+        return is_complete and all(map(is_synced, registered_as("member")))
 
     def has_joined(self) -> bool:
         return bool(ARBITER_SYNCED) or is_synced(NODE)
@@ -310,15 +332,17 @@ class Galera(MysqlCluster):
         if KIND == "arbiter":
             return {}
 
-        told = split_options(order(f"select @@{OPTIONS}")[0][0])
+        reported = split_options(admin_query(f"select @@{OPTIONS}")[0][0])
         names = ["evs.suspect_timeout", "evs.inactive_timeout", *self.provider_options]
-        return {**picked(told, names), **super().read_settings()}
+        return {**pick(reported, names), **super().read_settings()}
 
-    def given_settings(self) -> Mapping[str, object]:
-        return {} if KIND == "arbiter" else {**self.provider_options, **super().given_settings()}
+    def configured_settings(self) -> Mapping[str, object]:
+        return (
+            {} if KIND == "arbiter" else {**self.provider_options, **super().configured_settings()}
+        )
 
     def client(self) -> Client:
-        return MariadbClient(proxies() or HOME)
+        return MariadbClient(proxies() or CLIENT_HOSTS)
 
     # ---- actions ----
 
@@ -331,7 +355,7 @@ class Galera(MysqlCluster):
         if status := attempt(status_of, NODE):
             if status["wsrep_cluster_status"] == "Primary":
                 raise Refused(f"{NODE} is in a Primary component already")
-            order(f"set global {OPTIONS} = 'pc.bootstrap=yes'")
+            admin_query(f"set global {OPTIONS} = 'pc.bootstrap=yes'")
         elif "safe_to_bootstrap: 1" not in (attempt(SAVED_STATE.read_text) or ""):
             raise Refused(f"grastate.dat on {NODE} does not say safe_to_bootstrap: 1")
         else:
@@ -361,17 +385,17 @@ class Galera(MysqlCluster):
             return f"{NODE} is not disconnected, so nothing was done"
 
         stop_server()
-        start_again()
+        start_server()
         return f"{NODE} had left the cluster, and has been restarted"
 
     @action
     def desync(self) -> str:
         """Sets wsrep_desync, as before a backup."""
-        order("set global wsrep_desync = on")
+        admin_query("set global wsrep_desync = on")
         return f"{NODE} takes no part in flow control"
 
     @action
     def resync(self) -> str:
         """Ends that."""
-        order("set global wsrep_desync = off")
+        admin_query("set global wsrep_desync = off")
         return f"{NODE} takes part in flow control again"

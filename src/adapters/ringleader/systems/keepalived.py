@@ -12,7 +12,7 @@ import time
 from collections.abc import Mapping, Sequence
 from functools import cached_property
 
-from ringleader import Cost, Failed, Remedies, Role, UsageError, virtual_ip
+from ringleader import Advice, Cost, Failed, Role, UsageError, virtual_ip
 from ringleader.assignment import Member
 from ringleader.config import ConfigFile, Reason
 from ringleader.errors import wait_until
@@ -31,16 +31,16 @@ from ringleader.node import (
     NODES,
     NUMBER,
     RUN_DIR,
-    SHORT,
-    Mark,
+    USE_SHORT_TIMEOUTS,
+    Marker,
     address_of,
     log,
     write_lines,
 )
-from ringleader.process import output
+from ringleader.process import run_program
 from ringleader.server import Server, has_exited, run_manager, server_pid
-from ringleader.settings import picked, seconds
-from ringleader.shared.virtual_ip_system import APP_BLOCKED, APP_OLD_PRIMARY, MovingAddress
+from ringleader.settings import pick, seconds
+from ringleader.shared.virtual_ip_system import APP_BLOCKED, APP_OLD_PRIMARY, VirtualIpSystem
 from ringleader.virtual_ip import has_address
 from ringleader.virtual_ip_service import ADDRESS
 
@@ -49,9 +49,9 @@ ROUTER_ID_AT = 21  # the second byte after the IP header
 
 FILE = NODE_DIR / "keepalived.conf"
 STATE_CHANGES = RUN_DIR / "state-changes"  # a FIFO
-IN_FAULT = Mark("in-fault", RUN_DIR)
-HAS_STATE = Mark("has-state", RUN_DIR)  # keepalived has accepted its file
-FIRST_RUNS = Mark("first-runs")
+IN_FAULT = Marker("in-fault", RUN_DIR)
+HAS_STATE = Marker("has-state", RUN_DIR)  # keepalived has accepted its file
+FIRST_NODE_RUNNING = Marker("first-runs")
 
 # Only root may call setgroups(). If that fails, keepalived takes a script for passed without
 # running it. uid_wrapper lets the call succeed.
@@ -60,7 +60,7 @@ COMMAND = [*AS_ROOT, f"TMPDIR={RUN_DIR}", "keepalived", f"--use-file={FILE}"]
 FOREGROUND = [*COMMAND, "--dont-fork", "--vrrp", "--log-console", "--no-syslog"]
 
 # It runs on after most mistakes. This is the line before it gives up, without its time.
-REFUSAL = r"\d{4}: (.+)\n(?:.*Stopp.*\n)*.*exited with permanent error"
+CONFIG_ERROR = r"\d{4}: (.+)\n(?:.*Stopp.*\n)*.*exited with permanent error"
 
 DEFAULT_FILE = f"""
 vrrp_script service_runs {{
@@ -96,7 +96,7 @@ class Adverts:
     def __init__(self, router_id: str, interval_s: float) -> None:
         self._router_id = router_id
         self._interval_s = interval_s
-        self._sender, self._heard_s = "", 0.0
+        self._sender, self._received_s = "", 0.0
         self._socket = socket.socket(type=socket.SOCK_RAW, proto=VRRP)
 
         interface = socket.if_nametoindex(virtual_ip.INTERFACE)
@@ -107,11 +107,11 @@ class Adverts:
         while select.select([self._socket], [], [], 0)[0]:
             packet, (sender, _) = self._socket.recvfrom(64)
             if str(packet[ROUTER_ID_AT]) == self._router_id:
-                self._sender, self._heard_s = sender, time.monotonic()
-        return self._sender if time.monotonic() - self._heard_s < 3 * self._interval_s else None
+                self._sender, self._received_s = sender, time.monotonic()
+        return self._sender if time.monotonic() - self._received_s < 3 * self._interval_s else None
 
 
-class Keepalived(MovingAddress):
+class Keepalived(VirtualIpSystem):
     """keepalived moves an address to the live node with the highest priority, at first A. There is
     no quorum, so each side of a partition gets a leader. There is no switchover.
 
@@ -149,7 +149,7 @@ class Keepalived(MovingAddress):
     quorum_kind = "none"
     manager_pattern = "--dont-fork"
     cost = Cost(millicores=50, memory_mib=60, disk_mib=1)
-    remedies = Remedies(
+    advice = Advice(
         downtime="for a quicker failover, see `advert_int`",
         app_blocked=APP_BLOCKED,
         app_old_primary=APP_OLD_PRIMARY,
@@ -159,9 +159,12 @@ class Keepalived(MovingAddress):
         super().__init__(words)
         self.root, self.instance = self._read_files()
 
-        theirs = [entry for block in self.root.all("global_defs") for entry in block]
-        self.globals = Entry("global_defs", block=theirs)
-        self.root.block = [self.globals, *(one for one in self.root if one.name != "global_defs")]
+        user_config = [entry for block in self.root.all("global_defs") for entry in block]
+        self.globals = Entry("global_defs", block=user_config)
+        self.root.block = [
+            self.globals,
+            *(item for item in self.root if item.name != "global_defs"),
+        ]
         self._apply_command_line()
         self.globals.set("vrrp_notify_fifo", STATE_CHANGES)
         self.globals.set("script_user", "root")
@@ -183,16 +186,16 @@ class Keepalived(MovingAddress):
         self.nodes = max(2, self.config.highest_node + 1, *map(len, hosts.values()))
 
         # The nodes that share a file are its hosts in turn. Any further ones copy the last.
-        own = self.config.files(KEEPALIVED_FILE)
-        file = (own or files)[0]
+        local = self.config.files(KEEPALIVED_FILE)
+        file = (local or files)[0]
         earlier = NODES[: max(0, NUMBER - 1)]
-        turn = sum(self.config.files(KEEPALIVED_FILE, node) == own for node in earlier)
+        turn = sum(self.config.files(KEEPALIVED_FILE, node) == local for node in earlier)
         last = len(hosts[file]) - 1
         root, instance = hosts[file][min(turn, last)]
         if not file.nodes and turn > last:
             self._rank_lower(root, turn - last)
         if not file.nodes and len(files) == 1 and last == 0:
-            file.replace("state and priority (except on the first node)", Reason.PEERS)
+            file.mark_replaced("state and priority (except on the first node)", Reason.PEERS)
         return root, instance
 
     @staticmethod
@@ -208,28 +211,28 @@ class Keepalived(MovingAddress):
                 block.set(name, value)
 
         # Version 2 has only whole seconds.
-        usual = self.globals.get("vrrp_version", "2" if self.config_files else "3")
+        default = self.globals.get("vrrp_version", "2" if self.config_files else "3")
         for instance in instances(self.root):
-            if SHORT and instance.get("version", usual) == "3":
+            if USE_SHORT_TIMEOUTS and instance.get("version", default) == "3":
                 instance.set("version", 3)
                 instance.set("advert_int", instance.get("advert_int", "0.5"))
 
     def version(self) -> str:
-        number = output("keepalived", "-v").split()[1].lstrip("v")
-        if output(*AS_ROOT, "true"):
+        number = run_program("keepalived", "-v").split()[1].lstrip("v")
+        if run_program(*AS_ROOT, "true"):
             raise Failed("uid_wrapper is missing")
         return f"keepalived {number}"
 
     def _setting_s(self, name: str) -> float:
-        return seconds(self.in_force.get(name, self.instance.get(name)))
+        return seconds(self.effective_settings.get(name, self.instance.get(name)))
 
     def _interval_s(self) -> float:
         return self._setting_s("advert_int") or 1
 
     def failover_s(self) -> float:
         """It is that after the loss of a node or of the service, whichever is longer."""
-        usual = self.globals.get("vrrp_down_timer_adverts", "3")
-        adverts = seconds(self.instance.get("down_timer_adverts", usual))
+        default = self.globals.get("vrrp_down_timer_adverts", "3")
+        adverts = seconds(self.instance.get("down_timer_adverts", default))
         checks_s = (
             seconds(script.get("interval", "1")) * seconds(script.get("fall", "1"))
             for script in self.root.all("vrrp_script")
@@ -255,7 +258,7 @@ class Keepalived(MovingAddress):
                     f"{name} is no keyword of vrrp_instance, nor vrrp_* of global_defs"
                 )
 
-    def _note_changes(self) -> None:
+    def _record_changes(self) -> None:
         """The FIFO is opened for writing too, so that it does not end when keepalived does."""
         name = re.escape(self.instance.value.strip('"'))
         with open(os.open(STATE_CHANGES, os.O_RDWR), errors="replace") as changes:
@@ -267,15 +270,15 @@ class Keepalived(MovingAddress):
 
     def start(self) -> int:
         os.mkfifo(STATE_CHANGES)
-        threading.Thread(target=self._note_changes, daemon=True).start()
+        threading.Thread(target=self._record_changes, daemon=True).start()
         write_lines(FILE, self.root.lines())
         if self.overrides:
             self._test_command_line()
 
         virtual_ip.start_service()
         if NUMBER > 1:  # or it may be master for a moment
-            wait_until(lambda: FIRST_RUNS, timeout_s=3)
-        return Server(FOREGROUND, refusal=REFUSAL).run()
+            wait_until(lambda: FIRST_NODE_RUNNING, timeout_s=3)
+        return Server(FOREGROUND, config_error=CONFIG_ERROR).run()
 
     def restart_manager(self) -> int:
         return run_manager(FOREGROUND, replaces_server=True)
@@ -284,7 +287,7 @@ class Keepalived(MovingAddress):
 
     def can_fail_over(self) -> bool:
         if HAS_STATE:
-            FIRST_RUNS.set()
+            FIRST_NODE_RUNNING.set()
         return bool(HAS_STATE)
 
     @cached_property
@@ -303,22 +306,22 @@ class Keepalived(MovingAddress):
 
     def _reported_names(self) -> list[str]:
         """The priorities of our own file only put the nodes in order."""
-        is_theirs = self.config_files or "priority" in self.overrides
-        return [name for name in REPORTED if is_theirs or name != "priority"]
+        is_user_defined = self.config_files or "priority" in self.overrides
+        return [name for name in REPORTED if is_user_defined or name != "priority"]
 
     def read_settings(self) -> Mapping[str, object]:
         dump = RUN_DIR / "keepalived.json"
         dump.unlink(missing_ok=True)
-        os.kill(server_pid(), int(output("keepalived", "--signum=JSON")))
+        os.kill(server_pid(), int(run_program("keepalived", "--signum=JSON")))
         if not wait_until(lambda: dump.read_bytes().rstrip().endswith(b"}]"), timeout_s=5):
             raise Failed("keepalived writes no JSON")
 
         for instance in json.loads(dump.read_text(errors="replace"), strict=False):
             if (data := instance["data"])["iname"] == self.instance.value.strip('"'):
-                told = {name: data[key] for name, key in REPORTED.items() if key in data}
-                return picked(told, self._reported_names())
+                reported = {name: data[key] for name, key in REPORTED.items() if key in data}
+                return pick(reported, self._reported_names())
         return {}
 
-    def given_settings(self) -> Mapping[str, object]:
-        given = picked({line.name: line.value for line in self.instance}, self._reported_names())
-        return {name: value or True for name, value in (given | self.overrides).items()}
+    def configured_settings(self) -> Mapping[str, object]:
+        configured = pick({line.name: line.value for line in self.instance}, self._reported_names())
+        return {name: value or True for name, value in (configured | self.overrides).items()}

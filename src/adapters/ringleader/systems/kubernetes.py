@@ -11,36 +11,36 @@ from functools import cached_property
 from pathlib import Path
 from typing import Any
 
-from ringleader import Client, Cost, Failed, Library, Refused, Remedies, Role, System, UsageError
+from ringleader import Advice, Client, Cost, Failed, Library, Refused, Role, System, UsageError
 from ringleader.config import yaml
 from ringleader.errors import attempt, wait_until
 from ringleader.formats.kubernetes import (
     CONFIGURATION_FILE,
     POD_FILE,
     RULES,
-    kept_configuration,
+    filter_configuration,
     scheduler_flags,
 )
 from ringleader.node import (
-    ALONE,
     IP,
+    IS_SINGLE_NODE,
     NODE,
     NODE_DIR,
     NODES,
     PEERS,
     RUN_DIR,
     SHARED_DIR,
-    SHORT,
+    USE_SHORT_TIMEOUTS,
     WAS_READY,
-    Mark,
+    Marker,
     write_lines,
 )
-from ringleader.process import output, require
+from ringleader.process import require_program, run_program
 from ringleader.programs import require_next_minor
 from ringleader.server import Server
-from ringleader.settings import Tree, merged, seconds
+from ringleader.settings import Tree, merge, seconds
 from ringleader.shared.etcd import as_flags
-from ringleader.shared.http import ask_http
+from ringleader.shared.http import http_request
 
 kubernetes = Library(
     "kubernetes",
@@ -53,14 +53,14 @@ SCHEDULER_PORT = 10259
 IS_API_SERVER = NODES[-1:] == [NODE]
 TOKEN = "ring"
 KUBECONFIG = SHARED_DIR / "kubeconfig"
-COMPETES = Mark("competes", RUN_DIR)  # both are set while the scheduler does so
-LEADS = Mark("leads", RUN_DIR)
+COMPETES = Marker("competes", RUN_DIR)  # both are set while the scheduler does so
+LEADS = Marker("leads", RUN_DIR)
 
 TLS = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
 TLS.check_hostname, TLS.verify_mode = False, ssl.CERT_NONE
 
 SHORT_TIMEOUTS = {"leaseDuration": "3s", "renewDeadline": "2s", "retryPeriod": "0.5s"}
-REFUSAL = r'"command failed" err=(.*)|(?:^|\n)Error: (.*)'
+CONFIG_ERROR = r'"command failed" err=(.*)|(?:^|\n)Error: (.*)'
 
 
 def flag_of(field: str) -> str:
@@ -69,13 +69,13 @@ def flag_of(field: str) -> str:
     return name if field == "leaderElect" else f"leader-elect-{name}"
 
 
-def ask(path: str, timeout_s: float = 1) -> Any:
+def api_get(path: str, timeout_s: float = 1) -> Any:
     headers = {"Authorization": f"Bearer {TOKEN}"}
-    return ask_http(NODES[-1], API_PORT, path, headers=headers, timeout_s=timeout_s, tls=TLS)
+    return http_request(NODES[-1], API_PORT, path, headers=headers, timeout_s=timeout_s, tls=TLS)
 
 
-def ask_scheduler(path: str) -> Any:
-    return ask_http("127.0.0.1", SCHEDULER_PORT, path, timeout_s=5, tls=TLS)
+def scheduler_get(path: str) -> Any:
+    return http_request("127.0.0.1", SCHEDULER_PORT, path, timeout_s=5, tls=TLS)
 
 
 def write_kubeconfig() -> None:
@@ -93,7 +93,7 @@ def write_kubeconfig() -> None:
 
 def run_api_server(overrides: Mapping[str, str]) -> int:
     write_kubeconfig()
-    output("openssl", "ecparam", "-name", "prime256v1", "-genkey", "-noout", "-out", "key")
+    run_program("openssl", "ecparam", "-name", "prime256v1", "-genkey", "-noout", "-out", "key")
     write_lines(Path("tokens"), [f"{TOKEN},ring,ring,system:masters"])
 
     # SIGTERM must not reach etcd: the API server needs it for a graceful shutdown.
@@ -127,7 +127,7 @@ def watch_scheduler(line: str) -> None:
         LEADS.clear()
 
 
-def forget_scheduler() -> None:
+def reset_scheduler_state() -> None:
     LEADS.clear()
     COMPETES.clear()
 
@@ -171,10 +171,10 @@ class Kubernetes(System):
     ports = {API_PORT: "api"}
     server_pattern = "--secure-port="  # a scheduler, or the API server without its etcd
     driver = kubernetes
-    has_outside_client = False
+    has_external_client = False
     stores_data = False  # the schedulers keep none, and the API server does not fail over
     cost = Cost(millicores=110, memory_mib=200, disk_mib=50)
-    remedies = Remedies(
+    advice = Advice(
         split_brain="a lower `--leader-elect-renew-deadline` shortens it, but no setting prevents "
         "it",
         downtime="for a quicker failover, see `--leader-elect-lease-duration`",
@@ -190,19 +190,19 @@ class Kubernetes(System):
 
         if self._election("leaderElect", "true").lower() == "false":
             raise UsageError("this scheduler takes part in no election, so it cannot fail over")
-        if SHORT:
+        if USE_SHORT_TIMEOUTS:
             for field, value in SHORT_TIMEOUTS.items():
                 self.flags[flag_of(field)] = self._election(field, value)
 
-        self._own_role: Role | None = None  # while it leads
+        self._local_role: Role | None = None  # while it leads
         self._has_served = False
 
     def _parse_files(self) -> tuple[Tree, Tree]:
         """Returns this node's KubeSchedulerConfiguration, and the flags of its Pod. The API server
         gets those of the first scheduler, to know its Lease."""
         all_files = self.config.all_files
-        kept = {file: kept_configuration(file) for file in all_files(CONFIGURATION_FILE)}
-        kept |= {file: file.kept(scheduler_flags(file), RULES) for file in all_files(POD_FILE)}
+        kept = {file: filter_configuration(file) for file in all_files(CONFIGURATION_FILE)}
+        kept |= {file: file.filter(scheduler_flags(file), RULES) for file in all_files(POD_FILE)}
 
         node = NODES[0] if IS_API_SERVER else NODE
         configurations = self.config.files(CONFIGURATION_FILE, node)
@@ -210,7 +210,7 @@ class Kubernetes(System):
         for file in pods:
             if "config" in scheduler_flags(file) and not configurations:
                 raise file.error("it names a KubeSchedulerConfiguration: give that file, too")
-        return merged(*(kept[file] for file in configurations)), merged(
+        return merge(*(kept[file] for file in configurations)), merge(
             *(kept[file] for file in pods)
         )
 
@@ -220,18 +220,20 @@ class Kubernetes(System):
 
     def version(self) -> str:
         for program in "kube-apiserver", "etcd", "openssl":
-            require(program)
-        program = "kube-apiserver" if IS_API_SERVER or ALONE else "kube-scheduler"
-        return output(program, "--version").strip().replace(" v", " ")
+            require_program(program)
+        program = "kube-apiserver" if IS_API_SERVER or IS_SINGLE_NODE else "kube-scheduler"
+        return run_program(program, "--version").strip().replace(" v", " ")
 
     def check_upgrade(self, old: str, new: str) -> None:
         require_next_minor(old, new)
 
     def failover_s(self) -> float:
         def duration_s(field: str, default: str) -> float:
-            return seconds(self.in_force.get(flag_of(field), self._election(field, default)))
+            return seconds(
+                self.effective_settings.get(flag_of(field), self._election(field, default))
+            )
 
-        if IS_API_SERVER and not ALONE:
+        if IS_API_SERVER and not IS_SINGLE_NODE:
             return 0
         return duration_s("leaseDuration", "15s") + 2.5 * duration_s("retryPeriod", "2s")
 
@@ -241,7 +243,7 @@ class Kubernetes(System):
     # ---- starting ----
 
     def check_options(self) -> None:
-        if ALONE and self.config_files:
+        if IS_SINGLE_NODE and self.config_files:
             raise UsageError("this store is only an API server, which takes flags and no file")
         for file in self.config_files:
             if IS_API_SERVER and list(file.nodes) == [len(NODES) - 1]:
@@ -256,24 +258,24 @@ class Kubernetes(System):
         }
         if self.configuration:
             flags["config"] = path = RUN_DIR / "scheduler.json"
-            ours = {"clientConnection": {"kubeconfig": KUBECONFIG}}
-            write_lines(path, [json.dumps(merged(self.configuration, ours), default=str)])
+            managed = {"clientConnection": {"kubeconfig": KUBECONFIG}}
+            write_lines(path, [json.dumps(merge(self.configuration, managed), default=str)])
         return ["kube-scheduler", *as_flags(self.flags | flags)]
 
     def start(self) -> int:
         os.chdir(NODE_DIR)
         if IS_API_SERVER:
-            return run_api_server(self.overrides if ALONE else {})
+            return run_api_server(self.overrides if IS_SINGLE_NODE else {})
 
         # A scheduler that comes too early backs off for long.
-        wait_until(lambda: ask("/readyz"), every_s=0.3)
+        wait_until(lambda: api_get("/readyz"), every_s=0.3)
         return Server(
             self._scheduler_command(),
             "always",
-            refusal=REFUSAL,
+            config_error=CONFIG_ERROR,
             settings=self.configuration | self.flags,
             on_line=watch_scheduler,
-            on_exit=forget_scheduler,
+            on_exit=reset_scheduler_state,
         ).run()
 
     # ---- watching ----
@@ -282,7 +284,9 @@ class Kubernetes(System):
         """Returns its term and its holder, or None and "" if they are not known."""
         namespace = self._election("resourceNamespace", "kube-system")
         name = self._election("resourceName", "kube-scheduler")
-        lease = attempt(ask, f"/apis/coordination.k8s.io/v1/namespaces/{namespace}/leases/{name}")
+        lease = attempt(
+            api_get, f"/apis/coordination.k8s.io/v1/namespaces/{namespace}/leases/{name}"
+        )
         if not lease:
             return None, ""
 
@@ -290,17 +294,19 @@ class Kubernetes(System):
         return spec["leaseTransitions"] + 1, spec.get("holderIdentity", "").partition("_")[0]
 
     def role(self) -> Role | None:
-        if ALONE:
-            ask("/readyz/etcd" if self._has_served else "/readyz")
+        if IS_SINGLE_NODE:
+            api_get("/readyz/etcd" if self._has_served else "/readyz")
             self._has_served = True
             return Role("leader")
 
-        if LEADS and not self._own_role:  # only once: it must not report the term of its successor
+        if (
+            LEADS and not self._local_role
+        ):  # only once: it must not report the term of its successor
             term, holder = self._lease()
-            self._own_role = Role("leader", term if holder == NODE else None)
-        if self._own_role:  # without asking, for the API server may take a second to answer
-            self._own_role = self._own_role if LEADS else None
-            return self._own_role or Role("follower")
+            self._local_role = Role("leader", term if holder == NODE else None)
+        if self._local_role:  # without asking, for the API server may take a second to answer
+            self._local_role = self._local_role if LEADS else None
+            return self._local_role or Role("follower")
 
         term, holder = self._lease()
         if not (term if IS_API_SERVER else COMPETES):
@@ -312,9 +318,9 @@ class Kubernetes(System):
 
     def running_version(self) -> str:
         if IS_API_SERVER:
-            return f"Kubernetes {ask('/version', timeout_s=5)['gitVersion'].removeprefix('v')}"
+            return f"Kubernetes {api_get('/version', timeout_s=5)['gitVersion'].removeprefix('v')}"
 
-        metrics = ask_scheduler("/metrics")
+        metrics = scheduler_get("/metrics")
         if not (version := re.search(r'kubernetes_build_info\{.*git_version="v(.*?)"', metrics)):
             raise Failed("the scheduler names no version")
         return f"Kubernetes {version[1]}"
@@ -323,16 +329,16 @@ class Kubernetes(System):
         if IS_API_SERVER:
             return {}
 
-        answer = ask_scheduler("/configz")
-        lower = json.loads(json.dumps(answer).lower())  # the case of names depends on the version
+        reply = scheduler_get("/configz")
+        lower = json.loads(json.dumps(reply).lower())  # the case of names depends on the version
         election = lower["componentconfig"]["leaderelection"]
         return {flag_of(field): election[field.lower()] for field in SHORT_TIMEOUTS}
 
-    def given_settings(self) -> Mapping[str, object]:
+    def configured_settings(self) -> Mapping[str, object]:
         if IS_API_SERVER:
-            return self.overrides if ALONE else {}
-        given = {flag_of(field): self._election(field, "") for field in SHORT_TIMEOUTS}
-        return {name: value for name, value in given.items() if value} | self.overrides
+            return self.overrides if IS_SINGLE_NODE else {}
+        configured = {flag_of(field): self._election(field, "") for field in SHORT_TIMEOUTS}
+        return {name: value for name, value in configured.items() if value} | self.overrides
 
     def client(self) -> Client:
         return ConfigMapClient(self.client_timeout_s)
@@ -357,7 +363,7 @@ class ConfigMapClient(Client):
 
     def write(self, number: int) -> str:
         api = self._api  # before it leads, or the import would count as downtime
-        if not ALONE and not LEADS:
+        if not IS_SINGLE_NODE and not LEADS:
             raise Refused("the scheduler does not lead")
 
         api.create_namespaced_config_map(

@@ -8,20 +8,20 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import quote, urlencode
 
-from ringleader import Client, Cost, Failed, Library, Remedies, Role, System, UsageError, action
+from ringleader import Advice, Client, Cost, Failed, Library, Role, System, UsageError, action
 from ringleader.config import yaml
 from ringleader.errors import attempt, wait_until
-from ringleader.formats.mongodb import MONGOD_FILE, flattened, kept_settings
+from ringleader.formats.mongodb import MONGOD_FILE, filter_settings, flatten
 from ringleader.membership import (
+    activate_spare,
     become_spare,
-    began_as,
-    begin_as,
-    end_spare,
-    require_same,
+    choose_successor,
+    register_as,
+    registered_as,
+    require_same_settings,
     spare_option,
-    successor,
 )
-from ringleader.network import listens
+from ringleader.network import is_listening
 from ringleader.node import (
     KIND,
     MEMBERS,
@@ -31,14 +31,14 @@ from ringleader.node import (
     NUMBER,
     RUN_DIR,
     SHARED_DIR,
-    SHORT,
     SPARE,
+    USE_SHORT_TIMEOUTS,
     WAS_READY,
     write_lines,
 )
-from ringleader.process import Process, output
+from ringleader.process import Process, run_program
 from ringleader.server import Server
-from ringleader.settings import Tree, merged, picked, seconds, typed, with_prefix
+from ringleader.settings import Tree, merge, parse_value, pick, seconds, with_prefix
 
 pymongo = Library("pymongo", errors=("errors.PyMongoError",), title="PyMongo")
 
@@ -46,7 +46,7 @@ PORT = 27017
 CONFIG = RUN_DIR / "mongod.conf"
 ROLES = {1: "candidate", 2: "follower", 5: "syncing", 7: "arbiter", 9: "rollback"}  # by myState
 # The first line that is not part of its log, or the reason of an error in that.
-REFUSAL = r'(?m)^([^{\n].+)|"s":"[EF]".*?"(?:errmsg|error|reason)":"((?:\\.|[^"\\])+)'
+CONFIG_ERROR = r'(?m)^([^{\n].+)|"s":"[EF]".*?"(?:errmsg|error|reason)":"((?:\\.|[^"\\])+)'
 
 SET_NAME = "replication.replSetName"
 SET_SETTINGS = (
@@ -88,9 +88,9 @@ def member_of(node: str) -> Tree:
     return dict(json.loads(member_file(node).read_text()))
 
 
-def order(*command: object, at: str | Sequence[str] = NODE, **fields: object) -> Any:
+def admin_command(*command: object, hosts: str | Sequence[str] = NODE, **fields: object) -> Any:
     """Runs a command on one node, or on the primary among several."""
-    with pymongo.MongoClient(at, directConnection=isinstance(at, str)) as client:
+    with pymongo.MongoClient(hosts, directConnection=isinstance(hosts, str)) as client:
         try:
             return client.admin.command(*command, **fields)
         except pymongo.errors.OperationFailure as error:
@@ -106,14 +106,14 @@ def read_numbers(hosts: str | Sequence[str], **options: object) -> Iterable[int]
 def change_members(
     removed: Sequence[str] = (), added: Sequence[str] = (), force: bool = False
 ) -> str:
-    at = NODE if force else NODES
-    config = order("replSetGetConfig", at=at)["config"]
-    members = [one for one in config["members"] if node_of(one["host"]) not in removed]
+    hosts = NODE if force else NODES
+    config = admin_command("replSetGetConfig", hosts=hosts)["config"]
+    members = [item for item in config["members"] if node_of(item["host"]) not in removed]
     members += map(member_of, added)
 
     config.update(members=members, version=config["version"] + 1)
-    order("replSetReconfig", config, at=at, force=force)
-    return f"the members are {', '.join(node_of(one['host']) for one in members)}"
+    admin_command("replSetReconfig", config, hosts=hosts, force=force)
+    return f"the members are {', '.join(node_of(item['host']) for item in members)}"
 
 
 class Mongodb(System):
@@ -158,7 +158,7 @@ class Mongodb(System):
     ports = {PORT: "mongodb"}
     server_pattern = f"mongod --config={CONFIG}"
     cost = Cost(millicores=245, memory_mib=240, disk_mib=210)
-    remedies = Remedies(
+    advice = Advice(
         lost_writes="use the write concern `w=majority` [w!=majority|]; "
         "use the write concern `w=majority` [w=] [defaultWriteConcern!=majority]; "
         "see `journal=true` [journal!=true]",
@@ -172,39 +172,47 @@ class Mongodb(System):
 
     def __init__(self, words: Sequence[str] = ()) -> None:
         super().__init__(words)
-        files = list(map(kept_settings, self.config.all_files(MONGOD_FILE)))
+        files = list(map(filter_settings, self.config.all_files(MONGOD_FILE)))
         if len({str(file.get(SET_NAME)) for file in files}) > 1:
             raise UsageError(f"the files do not have the same {SET_NAME}")
 
         # A node without a file has to join the same set.
-        theirs = merged(
-            picked(merged(*files), [SET_NAME]), *self.config.parse(MONGOD_FILE, kept_settings)
+        user_config = merge(
+            pick(merge(*files), [SET_NAME]), *self.config.parse(MONGOD_FILE, filter_settings)
         )
-        self.list_defaults([SET_NAME], theirs)
-        given = DEFAULTS | (SHORT_SETTINGS if SHORT else {}) | theirs | self.overrides
-        self.set_name = str(given[SET_NAME])
-        self.set_settings = {name: typed(given.pop(name)) for name in SET_SETTINGS if name in given}
+        self.list_defaults([SET_NAME], user_config)
+        configured = (
+            DEFAULTS | (SHORT_SETTINGS if USE_SHORT_TIMEOUTS else {}) | user_config | self.overrides
+        )
+        self.set_name = str(configured[SET_NAME])
+        self.set_settings = {
+            name: parse_value(configured.pop(name)) for name in SET_SETTINGS if name in configured
+        }
         self.member_fields = {
-            name: typed(given.pop(f"member.{name}")) for name in with_prefix(given, "member.")
+            name: parse_value(configured.pop(f"member.{name}"))
+            for name in with_prefix(configured, "member.")
         }
         self.parameters = {
-            name: given.pop(f"setParameter.{name}") for name in with_prefix(given, "setParameter.")
+            name: configured.pop(f"setParameter.{name}")
+            for name in with_prefix(configured, "setParameter.")
         }
-        self.server_settings = {name: value for name, value in given.items() if "." in name}
-        self.client_options = {name: value for name, value in given.items() if "." not in name}
-        self.client_timeout_s = seconds(given["timeoutMS"], unit_s=0.001)
+        self.server_settings = {name: value for name, value in configured.items() if "." in name}
+        self.client_options = {name: value for name, value in configured.items() if "." not in name}
+        self.client_timeout_s = seconds(configured["timeoutMS"], unit_s=0.001)
 
         self._voters: list[str] = []
         self._config_version = None
 
     def version(self) -> str:
-        return f"MongoDB {output('mongod', '--version').split()[2].removeprefix('v')}"
+        return f"MongoDB {run_program('mongod', '--version').split()[2].removeprefix('v')}"
 
     def running_version(self) -> str:
-        return f"MongoDB {order('buildInfo')['version']}"
+        return f"MongoDB {admin_command('buildInfo')['version']}"
 
     def failover_s(self) -> float:
-        election_ms = {**self.set_settings, **self.in_force}.get("electionTimeoutMillis", 10_000)
+        election_ms = {**self.set_settings, **self.effective_settings}.get(
+            "electionTimeoutMillis", 10_000
+        )
         return 2.4 * seconds(election_ms, unit_s=0.001) + 1
 
     def variables(self) -> Mapping[str, str]:
@@ -225,7 +233,7 @@ class Mongodb(System):
             raise UsageError(f"invalid option for the connection string: {error}") from None
 
     def _is_initiated(self, server: Process) -> bool:
-        members = [member_of(node) for node in began_as("member", "arbiter")]
+        members = [member_of(node) for node in registered_as("member", "arbiter")]
         config = {"_id": self.set_name, "members": members, "settings": self.set_settings}
         try:
             self._admin.command("replSetInitiate", config)
@@ -244,16 +252,20 @@ class Mongodb(System):
     def start(self) -> int:
         member = {"_id": NUMBER - 1, "host": NODE, "arbiterOnly": KIND == "arbiter"}
         write_lines(member_file(NODE), [json.dumps(member | self.member_fields)])
-        require_same(self.set_settings)
-        begin_as("spare" if self.spare else KIND)
+        require_same_settings(self.set_settings)
+        register_as("spare" if self.spare else KIND)
 
-        able = [node for node in began_as("member") if member_of(node).get("priority") != 0]
-        if not able:
+        eligible = [
+            node for node in registered_as("member") if member_of(node).get("priority") != 0
+        ]
+        if not eligible:
             raise UsageError("all members have priority 0")
 
         CONFIG.write_text(yaml.safe_dump({**self.server_settings, "setParameter": self.parameters}))
-        on_start = self._initiate if able[0] == NODE else None
-        return Server(self.server_pattern.split(), refusal=REFUSAL, on_start=on_start).run()
+        on_start = self._initiate if eligible[0] == NODE else None
+        return Server(
+            self.server_pattern.split(), config_error=CONFIG_ERROR, on_start=on_start
+        ).run()
 
     # ---- watching ----
 
@@ -265,14 +277,14 @@ class Mongodb(System):
         ).admin
 
     def can_fail_over(self) -> bool:
-        states = {one["stateStr"] for one in self._admin.command("replSetGetStatus")["members"]}
+        states = {item["stateStr"] for item in self._admin.command("replSetGetStatus")["members"]}
         is_settled = states <= {"PRIMARY", "SECONDARY", "ARBITER"}
         return is_settled and "primary" in self._admin.command("hello")
 
     def _update_voters(self, hello: Tree) -> None:
         if hello.get("setVersion") != self._config_version:
             members = self._admin.command("replSetGetConfig")["config"]["members"]
-            voters = sorted(node_of(one["host"]) for one in members if one["votes"])
+            voters = sorted(node_of(item["host"]) for item in members if item["votes"])
             self._voters = voters if self._voters or voters != NODES else []
             self._config_version = hello.get("setVersion")
 
@@ -302,20 +314,22 @@ class Mongodb(System):
         return read_numbers(NODE, directConnection=True, readConcernLevel="local")
 
     def read_settings(self) -> Mapping[str, object]:
-        config = order("replSetGetConfig")["config"]
-        parameters = order("getParameter", "*")
-        told = dict(flattened(order("getCmdLineOpts")["parsed"])) | config["settings"]
-        told |= {f"setParameter.{name}": value for name, value in parameters.items()}
+        config = admin_command("replSetGetConfig")["config"]
+        parameters = admin_command("getParameter", "*")
+        reported = dict(flatten(admin_command("getCmdLineOpts")["parsed"])) | config["settings"]
+        reported |= {f"setParameter.{name}": value for name, value in parameters.items()}
 
         names = [*SET_SETTINGS[:2], *self.set_settings, *self.overrides]
         names += (f"setParameter.{name}" for name in self.parameters)
         settings = {"replSetName": config["_id"]}
-        if not order("hello").get("arbiterOnly"):  # it does not have the collection that stores it
-            concern = order("getDefaultRWConcern").get("defaultWriteConcern", {})
+        if not admin_command("hello").get(
+            "arbiterOnly"
+        ):  # it does not have the collection that stores it
+            concern = admin_command("getDefaultRWConcern").get("defaultWriteConcern", {})
             settings["defaultWriteConcern"] = concern.get("w", 1)
-        return settings | picked(told, names)
+        return settings | pick(reported, names)
 
-    def given_settings(self) -> Mapping[str, object]:
+    def configured_settings(self) -> Mapping[str, object]:
         parameters = {f"setParameter.{name}": value for name, value in self.parameters.items()}
         return self.set_settings | parameters | self.overrides
 
@@ -328,22 +342,24 @@ class Mongodb(System):
     def resign(self, target: str | None = None) -> str:
         """rs.stepDown(), with a target after rs.freeze() on the other secondaries. They stand for
         no election for 60 s, or for 5 s with short timeouts."""
-        barred_s, catch_up_s = (5, 2) if SHORT else (60, 10)
-        if target and order("hello")["isWritablePrimary"]:
-            members = order("replSetGetStatus")["members"]
-            able = {node_of(one["name"]) for one in members if one["stateStr"] == "SECONDARY"}
-            for rival in able - {successor(able, target)}:
-                order("replSetFreeze", barred_s, at=rival)
+        freeze_s, catch_up_s = (5, 2) if USE_SHORT_TIMEOUTS else (60, 10)
+        if target and admin_command("hello")["isWritablePrimary"]:
+            members = admin_command("replSetGetStatus")["members"]
+            eligible = {
+                node_of(item["name"]) for item in members if item["stateStr"] == "SECONDARY"
+            }
+            for other in eligible - {choose_successor(eligible, target)}:
+                admin_command("replSetFreeze", freeze_s, hosts=other)
 
-        order("replSetStepDown", barred_s, secondaryCatchUpPeriodSecs=catch_up_s)
+        admin_command("replSetStepDown", freeze_s, secondaryCatchUpPeriodSecs=catch_up_s)
         return f"{NODE} has stepped down"
 
     @action
     def join(self) -> str:
         """rs.add() for this spare or removed node"""
         if SPARE:
-            end_spare()
-        wait_until(lambda: listens(NODE, PORT))
+            activate_spare()
+        wait_until(lambda: is_listening(NODE, PORT))
         return change_members(added=[NODE])
 
     @action
@@ -354,15 +370,15 @@ class Mongodb(System):
     @action
     def leave(self) -> str:
         """Removes this node and stops its server. It is a spare then."""
-        said = self.remove(NODE)
+        result = self.remove(NODE)
         become_spare()
-        return said
+        return result
 
     @action
     def force_reconfig(self) -> str:
         """rs.reconfig() with force, to the members that this one takes for healthy"""
-        members = order("replSetGetStatus")["members"]
-        lost = [node_of(one["name"]) for one in members if not one["health"]]
+        members = admin_command("replSetGetStatus")["members"]
+        lost = [node_of(item["name"]) for item in members if not item["health"]]
         return change_members(removed=lost, force=True)
 
 
@@ -370,7 +386,7 @@ class ReplicaSetClient(Client):
     """Each number has a document, which counts how often it was written."""
 
     def __init__(self, system: Mongodb) -> None:
-        class LastAnswer(pymongo.monitoring.CommandListener):  # type: ignore[name-defined,misc]
+        class LastResponder(pymongo.monitoring.CommandListener):  # type: ignore[name-defined,misc]
             """Tells which node has answered. The driver's idea of the primary may be newer."""
 
             node: str | None = None
@@ -382,7 +398,7 @@ class ReplicaSetClient(Client):
             def succeeded(self, event: Any) -> None:
                 self.node = node_of(event.connection_id[0])
 
-        self._last = LastAnswer()
+        self._last = LastResponder()
         options = {"connect": False, "event_listeners": [self._last]}
         self._cluster = pymongo.MongoClient(system.uri(NODES), **options)
         self._local = pymongo.MongoClient(system.uri([NODE]), directConnection=True, **options)

@@ -6,25 +6,25 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import closing
 from functools import partial
 
-from ringleader import Client, Cost, Failed, Option, Refused, Remedies, Role, UsageError, action
+from ringleader import Advice, Client, Cost, Failed, Option, Refused, Role, UsageError, action
 from ringleader.client import PrimaryClient
 from ringleader.config import Reason, Rules
 from ringleader.errors import attempt, failures, wait_until
 from ringleader.formats.mysql import as_lines, is_off, option_file, value_of
-from ringleader.membership import began_as, begin_as, is_spare, successor
-from ringleader.network import Link
+from ringleader.membership import choose_successor, is_spare, register_as, registered_as
+from ringleader.network import Reconnector
 from ringleader.node import (
     MEMBERS,
-    NEAREST,
+    MEMBERS_LOCAL_FIRST,
     NODE,
     NODE_DIR,
     NODES,
     RUN_DIR,
     SHARED_DIR,
-    SHORT,
     SPARE,
+    USE_SHORT_TIMEOUTS,
     WAS_READY,
-    Mark,
+    Marker,
     log,
     write_lines,
 )
@@ -35,17 +35,17 @@ from ringleader.settings import seconds
 from ringleader.shared.health_check import serve_health_check
 from ringleader.shared.mysql import (
     AS_ROOT,
+    CONFIG_ERROR,
     DATA,
     OPERATOR_TIMEOUT_S,
     PORT,
     READ_TIMEOUT_S,
-    REFUSAL,
     SCHEMA,
     MysqlCluster,
     Session,
+    admin_query,
     create_data,
-    order,
-    series_of,
+    release_series,
 )
 
 XCOM_PORT = 33061
@@ -56,12 +56,12 @@ DEFAULTS = {
     "enforce_gtid_consistency": "on",
     "group_replication_group_name": "aaaaaaaa-aaaa-aaaa-aaaa-aaaaaaaaaaaa",
 }
-SHORT_SETTINGS = {EXPEL_TIMEOUT: 0} if SHORT else {}
+SHORT_SETTINGS = {EXPEL_TIMEOUT: 0} if USE_SHORT_TIMEOUTS else {}
 LONG_TERM_SERIES = (8, 0), (8, 4)  # an upgrade cannot skip one
 
 EMPTY_DATA = SHARED_DIR / "empty-data"
-JOINED = Mark("joined", NODE_DIR)  # from then on the server can join the group by itself
-NO_AUTOSTART = Mark(f"no-autostart-{NODE}")
+JOINED = Marker("joined", NODE_DIR)  # from then on the server can join the group by itself
+NO_AUTOSTART = Marker(f"no-autostart-{NODE}")
 
 # The faults of `survey` that restart one member, and those that can get one expelled.
 RESTARTING_FAULTS = "kill", "shutdown", "crash", "server-crash", "clock-failover"
@@ -78,12 +78,12 @@ EXPELLING_FAULTS = (
 Group = Mapping[str, tuple[str, str]]  # the state and the role of each member, by its name
 
 
-def reached(group: Group) -> list[str]:
+def reachable(group: Group) -> list[str]:
     return [node for node, (state, _) in group.items() if state != "UNREACHABLE"]
 
 
 def has_majority(group: Group) -> bool:
-    return 2 * len(reached(group)) > len(group)
+    return 2 * len(reachable(group)) > len(group)
 
 
 class Member(Session):
@@ -146,34 +146,34 @@ def most_advanced(nodes: Sequence[str]) -> str:
     sets = wait_until(lambda: {node: transactions_of(node) for node in nodes}, every_s=0.5) or {}
     union = ",".join(filter(None, sets.values()))
     for node, gtids in sets.items():
-        if order(f"select gtid_subset('{union}', '{gtids}')")[0][0]:
+        if admin_query(f"select gtid_subset('{union}', '{gtids}')")[0][0]:
             return node
     raise Refused("no member has all transactions")
 
 
-def leads() -> bool:
+def is_leader() -> bool:
     with closing(Member()) as member:
         return member.role().name == "leader"
 
 
-def uuid_of(node: str) -> str:
+def server_uuid(node: str) -> str:
     """Among equals, the member with the lowest one is elected."""
     return f"00000000-0000-0000-0000-{NODES.index(node) + 1:012}"
 
 
 def start_new_group() -> None:
-    order("set global group_replication_bootstrap_group = on")
+    admin_query("set global group_replication_bootstrap_group = on")
     try:
-        order("start group_replication")
+        admin_query("start group_replication")
     finally:
-        order("set global group_replication_bootstrap_group = off")
+        admin_query("set global group_replication_bootstrap_group = off")
 
 
 def leave_group() -> None:
     """MySQL refuses that while it tries to join, as it does after a restart."""
     statement = "stop group_replication"
-    if not wait_until(lambda: order(statement) == [], OPERATOR_TIMEOUT_S, every_s=0.5):
-        order(statement)
+    if not wait_until(lambda: admin_query(statement) == [], OPERATOR_TIMEOUT_S, every_s=0.5):
+        admin_query(statement)
 
 
 def set_up(server: Process, was_wiped: bool) -> None:
@@ -185,15 +185,15 @@ def set_up(server: Process, was_wiped: bool) -> None:
 
     wait_for(lambda: group_of(NODE))
     channel = "group_replication_recovery"
-    order(f"change replication source to source_user = 'root' for channel '{channel}'")
+    admin_query(f"change replication source to source_user = 'root' for channel '{channel}'")
     JOINED.set()
 
-    founders = began_as("member")
-    if not WAS_READY and founders[0] == NODE:
+    initial_members = registered_as("member")
+    if not WAS_READY and initial_members[0] == NODE:
         start_new_group()
     elif not was_wiped:
-        wait_for(lambda: WAS_READY or is_online(founders[founders.index(NODE) - 1]))
-        order("start group_replication")
+        wait_for(lambda: WAS_READY or is_online(initial_members[initial_members.index(NODE) - 1]))
+        admin_query("start group_replication")
 
 
 def set_up_if_new(server: Process, was_wiped: bool) -> None:
@@ -237,7 +237,7 @@ class Mysql(MysqlCluster):
     preparations = {"kill-all": "disable-autostart"}
     procedures = {"kill-all": "restart-group", "wipe": "rejoin"}
     cost = Cost(millicores=180, memory_mib=660, disk_mib=150)
-    remedies = Remedies(
+    advice = Advice(
         downtime=f"for a quicker failover, see `{EXPEL_TIMEOUT}`",
         app_blocked="Set timeouts for connecting and for reading.",
         app_old_primary="Look for the primary after a failure, also after error 1290 (read-only).",
@@ -255,7 +255,7 @@ class Mysql(MysqlCluster):
         "group_replication_enforce_update_everywhere_checks",
     )
     redo_size_name = "innodb_redo_log_capacity"
-    foreign = {"wsrep_": "galera"}
+    other_system_prefixes = {"wsrep_": "galera"}
     reported = (
         EXPEL_TIMEOUT,
         "group_replication_unreachable_majority_timeout",
@@ -271,7 +271,7 @@ class Mysql(MysqlCluster):
             Reason.PROCESS: redo_size_name,
             Reason.ACCESS: "group_replication_recovery_get_public_key",
         },
-        left_out={
+        dropped={
             Reason.PEERS: "group_replication_force_members",
             Reason.ACCESS: "authentication_*",
         },
@@ -285,24 +285,26 @@ class Mysql(MysqlCluster):
 
     def __init__(self, words: Sequence[str] = ()) -> None:
         super().__init__(words)
-        self._local = Link(Member, [NODE])
+        self._local = Reconnector(Member, [NODE])
 
-        given = self.given()
-        self.list_defaults(DEFAULTS, (line.name for line in given))
-        self.has_many_leaders = is_off(value_of(given, "group_replication_single_primary_mode"))
-        stack = value_of(given, "group_replication_communication_stack")
+        user_settings = self.user_settings()
+        self.list_defaults(DEFAULTS, (line.name for line in user_settings))
+        self.has_many_leaders = is_off(
+            value_of(user_settings, "group_replication_single_primary_mode")
+        )
+        stack = value_of(user_settings, "group_replication_communication_stack")
         self.group_port = PORT if stack.lower() == "mysql" else XCOM_PORT
 
         needs_rejoin: list[str] = []
-        if is_off(value_of(given, "group_replication_start_on_boot")):
+        if is_off(value_of(user_settings, "group_replication_start_on_boot")):
             needs_rejoin += RESTARTING_FAULTS
-        if value_of(given, "group_replication_autorejoin_tries") == "0":
+        if value_of(user_settings, "group_replication_autorejoin_tries") == "0":
             needs_rejoin += EXPELLING_FAULTS
         self.procedures = {**dict.fromkeys(needs_rejoin, "rejoin"), **self.procedures}
 
     def check_upgrade(self, old: str, new: str) -> None:
         """The server upgrades its data when it starts. See "Upgrade Paths" in the manual."""
-        before, after = series_of(old), series_of(new)
+        before, after = release_series(old), release_series(new)
         if after < before:
             raise UsageError(f"{new} cannot open the data of {old}: going back needs a dump")
         for series in LONG_TERM_SERIES:
@@ -311,7 +313,9 @@ class Mysql(MysqlCluster):
                 raise UsageError(f"{new} cannot open the data of {old}: upgrade to {step} first")
 
     def failover_s(self) -> float:
-        expel_s = seconds({**self.given_settings(), **self.in_force}.get(EXPEL_TIMEOUT, 5))
+        expel_s = seconds(
+            {**self.configured_settings(), **self.effective_settings}.get(EXPEL_TIMEOUT, 5)
+        )
         return expel_s + 20 if expel_s else 12
 
     # ---- starting ----
@@ -327,30 +331,32 @@ class Mysql(MysqlCluster):
         return ",".join(f"{node}:{self.group_port}" for node in nodes)
 
     def _server_command(self) -> list[str]:
-        ours = {
+        managed = {
             "mysqlx": 0,
             "server_id": NODES.index(self.config.identity_owner("server_id")) + 1,
             **DEFAULTS,
             "plugin_load_add": "group_replication.so",
             "group_replication_local_address": self._addresses([NODE]),
-            "group_replication_group_seeds": self._addresses(began_as("member", "spare")),
+            "group_replication_group_seeds": self._addresses(registered_as("member", "spare")),
             "group_replication_recovery_get_public_key": "on",
             **SHORT_SETTINGS,
         }
         waits = [] if JOINED and not NO_AUTOSTART else ["--group-replication-start-on-boot=off"]
-        return [*self.command([*as_lines(ours), *self.given()]), *AS_ROOT, *waits]
+        return [*self.command([*as_lines(managed), *self.user_settings()]), *AS_ROOT, *waits]
 
     def start(self) -> int:
         on_start = partial(set_up_if_new, was_wiped=bool(WAS_READY) and not SPARE)
-        begin_as("spare" if self.spare else "member")
+        register_as("spare" if self.spare else "member")
         if not JOINED:
             shutil.rmtree(DATA, ignore_errors=True)
             shutil.copytree(EMPTY_DATA, DATA)
-            write_lines(DATA / "auto.cnf", ["[auto]", f"server-uuid={uuid_of(NODE)}"])
+            write_lines(DATA / "auto.cnf", ["[auto]", f"server-uuid={server_uuid(NODE)}"])
 
         os.environ["MYSQLD_PARENT_PID"] = str(os.getpid())  # it may exit for a restart, as a clone
-        serve_health_check(leads)
-        return Server(self._server_command, self.restart, refusal=REFUSAL, on_start=on_start).run()
+        serve_health_check(is_leader)
+        return Server(
+            self._server_command, self.restart, config_error=CONFIG_ERROR, on_start=on_start
+        ).run()
 
     # ---- watching ----
 
@@ -361,16 +367,16 @@ class Mysql(MysqlCluster):
     def can_fail_over(self) -> bool:
         with self._local as member:
             states = [state for state, _ in member.group().values()]
-        return states.count("ONLINE") >= len(began_as("member"))
+        return states.count("ONLINE") >= len(registered_as("member"))
 
     def has_joined(self) -> bool:
         return is_online(NODE)
 
-    def given_settings(self) -> Mapping[str, object]:
-        return {**SHORT_SETTINGS, **super().given_settings()}
+    def configured_settings(self) -> Mapping[str, object]:
+        return {**SHORT_SETTINGS, **super().configured_settings()}
 
     def client(self) -> Client:
-        return GroupClient(Member, proxies() or NEAREST)
+        return GroupClient(Member, proxies() or MEMBERS_LOCAL_FIRST)
 
     # ---- actions ----
 
@@ -381,10 +387,10 @@ class Mysql(MysqlCluster):
         if group[NODE] != ("ONLINE", "PRIMARY"):
             raise Refused(f"{NODE} is not the primary")
 
-        able = sorted(node for node in group if group[node] == ("ONLINE", "SECONDARY"))
-        heir = successor(able, target)
-        order(f"select group_replication_set_as_primary('{uuid_of(heir)}')")
-        return f"{heir} is the primary"
+        eligible = sorted(node for node in group if group[node] == ("ONLINE", "SECONDARY"))
+        successor = choose_successor(eligible, target)
+        admin_query(f"select group_replication_set_as_primary('{server_uuid(successor)}')")
+        return f"{successor} is the primary"
 
     @action
     def bootstrap(self) -> str:
@@ -398,9 +404,11 @@ class Mysql(MysqlCluster):
         if has_majority(group):
             raise Refused(f"{NODE} is in a group that has a majority")
 
-        order(f"set global group_replication_force_members = '{self._addresses(reached(group))}'")
-        order("set global group_replication_force_members = ''")
-        return f"the group is now {' '.join(sorted(reached(group)))}"
+        admin_query(
+            f"set global group_replication_force_members = '{self._addresses(reachable(group))}'"
+        )
+        admin_query("set global group_replication_force_members = ''")
+        return f"the group is now {' '.join(sorted(reachable(group)))}"
 
     @action
     def rejoin(self) -> str:
@@ -412,7 +420,7 @@ class Mysql(MysqlCluster):
             return f"{NODE} is in the group, so nothing was done"
 
         leave_group()
-        order("start group_replication")
+        admin_query("start group_replication")
         return f"{NODE} has started replication"
 
     @action
@@ -447,7 +455,7 @@ class Mysql(MysqlCluster):
 class GroupClient(PrimaryClient):
     def read(self) -> Iterable[int]:
         """Only a primary that has a majority can answer with this consistency."""
-        for host in NEAREST:
+        for host in MEMBERS_LOCAL_FIRST:
             member = attempt(Member, host, READ_TIMEOUT_S)
             if member and attempt(member.is_primary):
                 member.rows("set group_replication_consistency = 'BEFORE'")

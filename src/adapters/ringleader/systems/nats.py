@@ -13,12 +13,12 @@ from typing import Any
 from urllib.parse import quote
 
 from ringleader import (
+    Advice,
     Client,
     Cost,
     Failed,
     Option,
     Refused,
-    Remedies,
     Role,
     System,
     UsageError,
@@ -31,17 +31,23 @@ from ringleader.formats.nats import (
     SERVER_FILE,
     SERVER_NAME,
     Logins,
-    kept_settings,
-    rendered_lines,
+    filter_settings,
+    render_lines,
     with_setting_name,
 )
-from ringleader.membership import become_spare, began_as, begin_as, end_spare, spare_option
-from ringleader.network import Link
-from ringleader.node import HOME, NODE, NODE_DIR, NODES, RUN_DIR, Mark, log, write_lines
-from ringleader.process import output
+from ringleader.membership import (
+    activate_spare,
+    become_spare,
+    register_as,
+    registered_as,
+    spare_option,
+)
+from ringleader.network import Reconnector
+from ringleader.node import CLIENT_HOSTS, NODE, NODE_DIR, NODES, RUN_DIR, Marker, log, write_lines
+from ringleader.process import run_program
 from ringleader.server import Server, server_pid
-from ringleader.settings import Tree, flattened, merged, picked, seconds, typed, with_prefix
-from ringleader.shared.http import ask_http
+from ringleader.settings import Tree, flatten, merge, parse_value, pick, seconds, with_prefix
+from ringleader.shared.http import http_request
 
 PORT = 4222
 ROUTE_PORT = 6222
@@ -51,7 +57,7 @@ STREAM = "writes"
 SUBJECT = "ringleader.writes"
 GET_MESSAGE = f"$JS.API.STREAM.MSG.GET.{STREAM}"
 NO_SUCH_MESSAGE = 10037
-LONGEST_ELECTION_TIMEOUT_S = 9
+MAX_ELECTION_TIMEOUT_S = 9
 STEP_DOWNS_MAX = 20
 READ_BATCH = 200
 PLACEMENTS_MAX = 50
@@ -62,8 +68,8 @@ CONSUMER = {
 }
 DURATIONS = ("ping_interval", "write_deadline", "jetstream.sync_interval")
 REPORTED = ("ping_interval", "ping_max", "jetstream.sync_interval")
-HAS_STREAM = Mark("has-stream")
-REFUSAL = r"nats-server: (.*)|\[FTL\] (.*)"
+HAS_STREAM = Marker("has-stream")
+CONFIG_ERROR = r"nats-server: (.*)|\[FTL\] (.*)"
 
 
 class Session:
@@ -83,7 +89,7 @@ class Session:
     def _send(self, *lines: str) -> None:
         self._stream.write("".join(f"{line}\r\n" for line in lines).encode())
 
-    def _request(self, subject: str, body: object) -> str:
+    def _publish(self, subject: str, body: object) -> str:
         """Returns the inbox of the answer."""
         inbox, text = next(self._inboxes), json.dumps(body)
         self._send(f"PUB {subject} {inbox} {len(text)}", text)
@@ -104,26 +110,26 @@ class Session:
                 except ValueError:
                     raise Failed("an answer is cut off") from None
 
-    def ask_all(self, subject: str, bodies: Iterable[object]) -> list[Tree]:
+    def request_all(self, subject: str, bodies: Iterable[object]) -> list[Tree]:
         """Sends a request for each body at once. Any error fails, but that of a missing message."""
-        awaited = {self._request(subject, body) for body in bodies}
-        answers = []
+        awaited = {self._publish(subject, body) for body in bodies}
+        replies = []
         while awaited:
-            inbox, answer = self._next_message()
+            inbox, reply = self._next_message()
             if inbox not in awaited:
                 raise Failed("two servers answer as the leader")
-            if "error" in answer and answer["error"].get("err_code") != NO_SUCH_MESSAGE:
-                raise Failed(answer["error"].get("description"))
+            if "error" in reply and reply["error"].get("err_code") != NO_SUCH_MESSAGE:
+                raise Failed(reply["error"].get("description"))
             awaited.remove(inbox)
-            answers.append(answer)
-        return answers
+            replies.append(reply)
+        return replies
 
-    def ask(self, subject: str, body: object) -> Tree:
-        return self.ask_all(subject, [body])[0]
+    def request(self, subject: str, body: object) -> Tree:
+        return self.request_all(subject, [body])[0]
 
     def pull(self, consumer: str, count: int) -> list[object]:
         """Returns the next `count` messages of a consumer."""
-        self._request(f"$JS.API.CONSUMER.MSG.NEXT.{STREAM}.{consumer}", {"batch": count})
+        self._publish(f"$JS.API.CONSUMER.MSG.NEXT.{STREAM}.{consumer}", {"batch": count})
         return [self._next_message()[1] for _ in range(count)]
 
 
@@ -133,7 +139,7 @@ def nested(path: str, value: object) -> Tree:
 
 
 def jetstream_report() -> Any:
-    return ask_http(NODE, MONITOR_PORT, "/jsz?accounts=1&streams=1&config=1", timeout_s=2)
+    return http_request(NODE, MONITOR_PORT, "/jsz?accounts=1&streams=1&config=1", timeout_s=2)
 
 
 def meta_leader() -> str | None:
@@ -181,7 +187,7 @@ class Nats(System):
     driver = "our own NATS client"
     has_lookup = True
     cost = Cost(millicores=85, memory_mib=70, disk_mib=1)
-    remedies = Remedies(
+    advice = Advice(
         lost_writes="see the stream's `num_replicas` [stream.num_replicas=1|2]; "
         "see the stream's `storage` [stream.storage!=file]",
         app_blocked="Shorten the client's ping interval, by which it notices a dead server. It is "
@@ -200,24 +206,24 @@ class Nats(System):
             for name, value in self.overrides.items()
             if not name.startswith("stream.")
         )
-        trees = {file: kept_settings(file) for file in self.config.all_files(SERVER_FILE)}
+        trees = {file: filter_settings(file) for file in self.config.all_files(SERVER_FILE)}
         for file, tree in trees.items():
             if len(trees) == 1 and tree["jetstream"].pop("unique_tag", None):
-                file.leave_out("jetstream.unique_tag", Reason.PEERS)  # all have the same tags
+                file.mark_dropped("jetstream.unique_tag", Reason.PEERS)  # all have the same tags
 
         # A node without a file has to be in the cluster of the others.
         names = (tree.get("cluster", {}).get("name") for tree in trees.values())
         cluster = {"name": next(filter(None, names), "ringleader")}
-        theirs = merged(*(trees[file] for file in self.config.files(SERVER_FILE)))
-        self.logins = Logins(theirs)
-        self.configuration = merged({"cluster": cluster}, theirs, *overrides)
-        self._told: set[str] = set()
+        user_config = merge(*(trees[file] for file in self.config.files(SERVER_FILE)))
+        self.logins = Logins(user_config)
+        self.configuration = merge({"cluster": cluster}, user_config, *overrides)
+        self._logged_errors: set[str] = set()
 
     def version(self) -> str:
-        return "NATS " + output("nats-server", "-v").split()[-1].lstrip("v")
+        return "NATS " + run_program("nats-server", "-v").split()[-1].lstrip("v")
 
     def failover_s(self) -> float:
-        return LONGEST_ELECTION_TIMEOUT_S + 1
+        return MAX_ELECTION_TIMEOUT_S + 1
 
     def variables(self) -> Mapping[str, str]:
         names = {"user": "NATS_USER", "pass": "NATS_PASSWORD", "auth_token": "NATS_TOKEN"}
@@ -231,9 +237,9 @@ class Nats(System):
 
     def start(self) -> int:
         os.chdir(NODE_DIR)
-        begin_as("spare" if self.spare else "member")
-        routes = [f"nats://{peer}:{ROUTE_PORT}" for peer in began_as("member") if peer != NODE]
-        ours = {
+        register_as("spare" if self.spare else "member")
+        routes = [f"nats://{peer}:{ROUTE_PORT}" for peer in registered_as("member") if peer != NODE]
+        managed = {
             SERVER_NAME: self.config.identity_owner(SERVER_NAME),
             "http_port": MONITOR_PORT,
             "jetstream": {"store_dir": "."},
@@ -241,36 +247,36 @@ class Nats(System):
         }
 
         path = RUN_DIR / "nats-server.conf"
-        settings = merged(self.configuration, ours)
-        write_lines(path, rendered_lines(settings))
+        settings = merge(self.configuration, managed)
+        write_lines(path, render_lines(settings))
         command = ["nats-server", "--config", str(path)]
         try:
-            return Server(command, refusal=REFUSAL, settings=self.configuration).run()
+            return Server(command, config_error=CONFIG_ERROR, settings=self.configuration).run()
         except UsageError as error:
             raise UsageError(with_setting_name(str(error), settings)) from None
 
     # ---- watching ----
 
-    def tell_stream(self, verb: str, timeout_s: float = 5, **body: object) -> Tree:
+    def stream_request(self, verb: str, timeout_s: float = 5, **body: object) -> Tree:
         with closing(Session(NODE, self.logins.client, timeout_s)) as session:
-            return session.ask(f"$JS.API.STREAM.{verb}.{STREAM}", body)
+            return session.request(f"$JS.API.STREAM.{verb}.{STREAM}", body)
 
-    def tell_system(self, verb: str, **body: object) -> Tree:
+    def system_request(self, verb: str, **body: object) -> Tree:
         if not self.logins.operator:
             raise Refused("this needs a system account, and the configuration has none")
         with closing(Session(NODE, self.logins.operator, timeout_s=5)) as session:
-            return session.ask(f"$JS.API.{verb}", body)
+            return session.request(f"$JS.API.{verb}", body)
 
     def _create_stream(self) -> None:
-        settings: Tree = {"num_replicas": min(len(began_as("member")), 5)}
-        settings |= {name: typed(value) for name, value in self.stream_overrides.items()}
+        settings: Tree = {"num_replicas": min(len(registered_as("member")), 5)}
+        settings |= {name: parse_value(value) for name, value in self.stream_overrides.items()}
         settings |= {"name": STREAM, "subjects": [f"{SUBJECT}.*"]}
         try:
-            self.tell_stream("CREATE", timeout_s=1, **settings)
+            self.stream_request("CREATE", timeout_s=1, **settings)
             HAS_STREAM.set()
         except Failed as error:
-            if str(error) not in self._told:
-                self._told.add(str(error))
+            if str(error) not in self._logged_errors:
+                self._logged_errors.add(str(error))
                 log(f"client: the stream is not created: {error}")
 
     def can_fail_over(self) -> bool:
@@ -281,19 +287,19 @@ class Nats(System):
     def _stream_role(self) -> Role:
         accounts = jetstream_report().get("account_details", [])
         streams = (stream for account in accounts for stream in account.get("stream_detail", []))
-        if own := next((stream for stream in streams if stream["name"] == STREAM), None):
+        if local := next((stream for stream in streams if stream["name"] == STREAM), None):
             # After a restart, each server names itself until the stream has its replicas again.
-            group = own.get("cluster", {})
-            is_whole = "replicas" in group or own["config"]["num_replicas"] == 1
-            return role_under(group.get("leader") if is_whole else None)
+            group = local.get("cluster", {})
+            is_complete = "replicas" in group or local["config"]["num_replicas"] == 1
+            return role_under(group.get("leader") if is_complete else None)
 
         holders = self._holders()
         return Role("recovering") if NODE in holders else Role("observer", leader=holders[0])
 
     def _holders(self) -> list[str]:
         """Returns the servers to which the stream is assigned, up or not, with its leader first."""
-        group = self.tell_stream("INFO", timeout_s=1).get("cluster", {})
-        holders = [group.get("leader"), *(one["name"] for one in group.get("replicas", []))]
+        group = self.stream_request("INFO", timeout_s=1).get("cluster", {})
+        holders = [group.get("leader"), *(item["name"] for item in group.get("replicas", []))]
         if not set(holders) <= set(NODES):
             raise Failed("the stream has no leader that knows all its replicas")
         return holders
@@ -310,34 +316,34 @@ class Nats(System):
         request = {"stream_name": STREAM, "config": CONSUMER}
         with closing(Session(NODE, self.logins.client, timeout_s=3)) as session:
             for _ in range(PLACEMENTS_MAX):
-                consumer = session.ask(f"$JS.API.CONSUMER.CREATE.{STREAM}", request)
+                consumer = session.request(f"$JS.API.CONSUMER.CREATE.{STREAM}", request)
                 name, count = consumer["name"], consumer["num_pending"]
                 is_here = consumer.get("cluster", {}).get("leader") == NODE
                 messages = session.pull(name, count) if is_here and count else []
-                session.ask(f"$JS.API.CONSUMER.DELETE.{STREAM}.{name}", {})
+                session.request(f"$JS.API.CONSUMER.DELETE.{STREAM}.{name}", {})
                 if is_here:
                     return [message for message in messages if isinstance(message, int)]
         raise Failed("NATS places no consumer on this server")
 
     def running_version(self) -> str:
-        return f"NATS {ask_http(NODE, MONITOR_PORT, '/varz', timeout_s=5)['version']}"
+        return f"NATS {http_request(NODE, MONITOR_PORT, '/varz', timeout_s=5)['version']}"
 
     def read_settings(self) -> Mapping[str, object]:
-        server = ask_http(NODE, MONITOR_PORT, "/varz", timeout_s=5)
+        server = http_request(NODE, MONITOR_PORT, "/varz", timeout_s=5)
         for name in "ping_interval", "write_deadline":
             server[name] = f"{server[name] / 1e9:g}s"
         if sync_ns := server["jetstream"]["config"].get("sync_interval"):
             is_always = server["jetstream"]["config"].get("sync_always")
             server["jetstream.sync_interval"] = "always" if is_always else f"{sync_ns / 1e9:g}s"
 
-        stream = (attempt(self.tell_stream, "INFO", timeout_s=2) or {}).get("config", {})
+        stream = (attempt(self.stream_request, "INFO", timeout_s=2) or {}).get("config", {})
         known = server | {f"stream.{name}": value for name, value in stream.items()}
-        return picked(known, [*REPORTED, "stream.num_replicas", "stream.storage", *self.overrides])
+        return pick(known, [*REPORTED, "stream.num_replicas", "stream.storage", *self.overrides])
 
-    def given_settings(self) -> Mapping[str, object]:
-        given = picked(flattened(self.configuration), REPORTED) | self.overrides
-        durations_s = {name: seconds(value) for name, value in picked(given, DURATIONS).items()}
-        return given | {name: f"{time_s:g}s" for name, time_s in durations_s.items() if time_s}
+    def configured_settings(self) -> Mapping[str, object]:
+        configured = pick(flatten(self.configuration), REPORTED) | self.overrides
+        durations_s = {name: seconds(value) for name, value in pick(configured, DURATIONS).items()}
+        return configured | {name: f"{time_s:g}s" for name, time_s in durations_s.items() if time_s}
 
     def client(self) -> Client:
         return StreamClient(self.logins.client, self.client_timeout_s)
@@ -346,9 +352,9 @@ class Nats(System):
 
     def _step_down(self) -> None:
         if self.leader == "meta":
-            self.tell_system("META.LEADER.STEPDOWN")
+            self.system_request("META.LEADER.STEPDOWN")
         else:
-            self.tell_stream("LEADER.STEPDOWN")
+            self.stream_request("LEADER.STEPDOWN")
 
     def _next_leader(self, old: str) -> str:
         """Waits for another, and returns the old one if none comes."""
@@ -386,19 +392,19 @@ class Nats(System):
     @action
     def evict(self, target: str) -> str:
         """`nats stream cluster peer-remove`: another server takes the target's replica."""
-        self.tell_stream("PEER.REMOVE", peer=target)
+        self.stream_request("PEER.REMOVE", peer=target)
         return f"{target} was removed from the stream"
 
     @action
     def join(self) -> str:
         """Starts this spare, which has no replica at first."""
-        end_spare()
+        activate_spare()
         return f"{NODE} starts"
 
     @action
     def remove(self, target: str) -> str:
         """`nats server cluster peer-remove`"""
-        self.tell_system("SERVER.REMOVE", peer=target)
+        self.system_request("SERVER.REMOVE", peer=target)
         return f"{target} is being removed from the meta group"
 
     @action
@@ -415,26 +421,28 @@ class StreamClient(Client):
     """Each number has a subject of its own, by which it is looked up."""
 
     def __init__(self, login: Mapping[str, str], timeout_s: float) -> None:
-        self._server = Link(lambda host: Session(host, login, timeout_s), HOME)
-        self._patient_server = Link(lambda host: Session(host, login, 3 * timeout_s), HOME)
+        self._server = Reconnector(lambda host: Session(host, login, timeout_s), CLIENT_HOSTS)
+        self._reader = Reconnector(lambda host: Session(host, login, 3 * timeout_s), CLIENT_HOSTS)
 
     def write(self, number: int) -> None:
         with self._server as session:
-            session.ask(f"{SUBJECT}.{number}", number)
+            session.request(f"{SUBJECT}.{number}", number)
 
     def lookup(self, number: int) -> tuple[bool, None]:
         with self._server as session:
-            answer = session.ask(GET_MESSAGE, {"last_by_subj": f"{SUBJECT}.{number}"})
-        return "message" in answer, None
+            reply = session.request(GET_MESSAGE, {"last_by_subj": f"{SUBJECT}.{number}"})
+        return "message" in reply, None
 
     def read(self) -> Iterable[int]:
         """It asks the leader for each message. A consumer may be served by a replica that lags."""
-        answers = []
-        with self._patient_server as session:
-            end = session.ask(f"{SUBJECT}.end", "end")["seq"]  # all acknowledged writes precede it
+        replies = []
+        with self._reader as session:
+            end = session.request(f"{SUBJECT}.end", "end")[
+                "seq"
+            ]  # all acknowledged writes precede it
             for first in range(1, end, READ_BATCH):
                 batch = range(first, min(first + READ_BATCH, end))
-                answers += session.ask_all(GET_MESSAGE, ({"seq": seq} for seq in batch))
+                replies += session.request_all(GET_MESSAGE, ({"seq": seq} for seq in batch))
 
-        texts = (base64.b64decode(one.get("message", {}).get("data", "")) for one in answers)
+        texts = (base64.b64decode(item.get("message", {}).get("data", "")) for item in replies)
         return [int(text) for text in texts if text.isdigit()]

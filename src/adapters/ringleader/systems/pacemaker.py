@@ -12,7 +12,7 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from xml.etree import ElementTree
 
-from ringleader import Cost, Failed, Refused, Remedies, Role, UsageError, action, virtual_ip
+from ringleader import Advice, Cost, Failed, Refused, Role, UsageError, action, virtual_ip
 from ringleader.config import ConfigFile
 from ringleader.errors import attempt, wait_until
 from ringleader.formats import corosync as corosync_conf
@@ -26,7 +26,7 @@ from ringleader.formats.pacemaker import (
     is_true,
     pairs,
 )
-from ringleader.membership import begin_as, require_same
+from ringleader.membership import register_as, require_same_settings
 from ringleader.node import (
     KIND,
     MEMBERS,
@@ -34,24 +34,24 @@ from ringleader.node import (
     NODE_DIR,
     NODES,
     RUN_DIR,
-    SHORT,
+    USE_SHORT_TIMEOUTS,
     WAS_READY,
-    Mark,
+    Marker,
     write_lines,
 )
 from ringleader.options import parse_words
-from ringleader.process import Process, output, require, write_launcher
-from ringleader.server import Server, has_exited, start_again
-from ringleader.settings import picked, seconds, with_prefix
-from ringleader.shared.virtual_ip_system import APP_BLOCKED, APP_OLD_PRIMARY, MovingAddress
+from ringleader.process import Process, require_program, run_program, write_launcher
+from ringleader.server import Server, has_exited, start_server
+from ringleader.settings import pick, seconds, with_prefix
+from ringleader.shared.virtual_ip_system import APP_BLOCKED, APP_OLD_PRIMARY, VirtualIpSystem
 from ringleader.systems import _pacemaker_fence as fence_agent
 from ringleader.virtual_ip import has_address
 
 WITNESSES = [node for node in NODES if node not in MEMBERS]
 COROSYNC_FILE = NODE_DIR / "corosync.conf"
 CIB_FILE = NODE_DIR / "pacemaker/cib/cib.xml"
-PACEMAKER_RUNS = Mark("pacemaker-runs", RUN_DIR)
-IS_COMPLETE = Mark("is-complete")
+PACEMAKER_RUNS = Marker("pacemaker-runs", RUN_DIR)
+IS_COMPLETE = Marker("is-complete")
 EXIT_FATAL = 100  # Pacemaker wants to stay down
 OCF_AGENTS = Path("/usr/lib/ocf/resource.d")
 
@@ -97,12 +97,12 @@ def property_defaults() -> dict[str, str]:
         parameter.attrib["name"]: content.get("default", "")
         for daemon in ("schedulerd", "controld", "based")
         for program in Path("/usr").glob(f"lib*/pacemaker/pacemaker-{daemon}")
-        for parameter in ask_xml(program, "metadata").iter("parameter")
+        for parameter in query_xml(program, "metadata").iter("parameter")
         for content in parameter.iter("content")
     }
 
 
-def ask_xml(*command: str | Path) -> ElementTree.Element:
+def query_xml(*command: str | Path) -> ElementTree.Element:
     try:
         return ElementTree.fromstring(subprocess.run(command, capture_output=True).stdout)
     except ElementTree.ParseError:
@@ -111,7 +111,7 @@ def ask_xml(*command: str | Path) -> ElementTree.Element:
 
 def online() -> set[str]:
     """Asking is expensive, so this waits a while if a member is missing."""
-    status = ask_xml("crm_mon", "--output-as=xml")
+    status = query_xml("crm_mon", "--output-as=xml")
     nodes = {node.attrib["name"] for node in status.iterfind("nodes/node[@online='true']")}
     if nodes != set(MEMBERS):
         time.sleep(0.5)
@@ -120,14 +120,14 @@ def online() -> set[str]:
 
 def has_joined() -> bool:
     is_online = bool(PACEMAKER_RUNS) and NODE in (attempt(online) or ())
-    return is_online and attempt(output, "crm_node", "--quorum") == "1\n"
+    return is_online and attempt(run_program, "crm_node", "--quorum") == "1\n"
 
 
 # ---- a node's own files ----
 
 
-def bind(own: str | Path, usual: str | Path) -> None:
-    output("mount", "--rbind", own, usual)
+def bind(source: str | Path, target: str | Path) -> None:
+    run_program("mount", "--rbind", source, target)
 
 
 def mount_folders() -> None:
@@ -148,18 +148,18 @@ def mount_folders() -> None:
 def shadow(folder: Path) -> Path:
     """Gives this node its own version of a folder, with links to all that was there. Returns the
     path at which files can be added."""
-    real, own = RUN_DIR / f"real-{folder.name}", RUN_DIR / folder.name
+    real, overlay = RUN_DIR / f"real-{folder.name}", RUN_DIR / folder.name
     real.mkdir()
-    own.mkdir()
+    overlay.mkdir()
     bind(folder, real)
     for entry in real.iterdir():
         if entry.is_dir():  # relative links that lead out of it have to keep working
-            (own / entry.name).mkdir()
-            bind(entry, own / entry.name)
+            (overlay / entry.name).mkdir()
+            bind(entry, overlay / entry.name)
         else:
-            (own / entry.name).symlink_to(entry.readlink() if entry.is_symlink() else entry)
-    bind(own, folder)
-    return own
+            (overlay / entry.name).symlink_to(entry.readlink() if entry.is_symlink() else entry)
+    bind(overlay, folder)
+    return overlay
 
 
 def install_agents() -> None:
@@ -193,18 +193,20 @@ def start_corosync() -> Process:
     address over."""
     command = ["corosync", "-f", "-c", str(COROSYNC_FILE)]
     corosync = subprocess.Popen(command, start_new_session=True, text=True)
-    wait_until(lambda: corosync.poll() is not None or output("corosync-cmapctl", "totem.version"))
+    wait_until(
+        lambda: corosync.poll() is not None or run_program("corosync-cmapctl", "totem.version")
+    )
     if WITNESSES and corosync.returncode is None:  # it ends when Corosync does
         subprocess.Popen(["corosync-qdevice", "-f"], start_new_session=True)
     return corosync
 
 
 def set_attribute(name: str, value: str, *where: str) -> str:
-    output("crm_attribute", *where, f"--name={name}", f"--update={value}")
+    run_program("crm_attribute", *where, f"--name={name}", f"--update={value}")
     return f"{name} is {value}"
 
 
-class Pacemaker(MovingAddress):
+class Pacemaker(VirtualIpSystem):
     """Pacemaker keeps an address (IPaddr2) running, by default without fencing. The node that holds
     it leads, whichever is the DC; crm_mon would show one holder even while there are two. Nothing
     is stored: a small service on the address answers with the name of its node. A witness runs
@@ -245,7 +247,7 @@ class Pacemaker(MovingAddress):
     needs_root = True
     has_fencing = True
     cost = Cost(millicores=80, memory_mib=190, disk_mib=1)
-    remedies = Remedies(
+    advice = Advice(
         split_brain="use fencing, with `stonith-enabled` [stonith-enabled!=true|yes|on|1]",
         downtime="for a quicker failover, see `totem.token`",
         app_blocked=APP_BLOCKED,
@@ -261,28 +263,28 @@ class Pacemaker(MovingAddress):
 
         super().__init__(words)
         self.cib = self._read_cib()
-        own = self.config.parse(COROSYNC_CONF, corosync_conf.read)
-        self.theirs = own[0] if own else corosync_conf.Corosync()
+        parsed = self.config.parse(COROSYNC_CONF, corosync_conf.read)
+        self.user_config = parsed[0] if parsed else corosync_conf.Corosync()
         self.properties = {name: value for name, value in self.overrides.items() if "." not in name}
         self.corosync = self._corosync_settings()
         self.has_device = bool(with_prefix(self.corosync, "quorum.device."))
         self._has_joined = False
-        self._watcher = threading.Thread(target=self._watch_membership, daemon=True)
+        self._membership_thread = threading.Thread(target=self._watch_membership, daemon=True)
         if not self.config.all_files(CIB_XML):
             self.list_defaults(self.cib.properties())
 
-        names = self._their_names()
-        votes = self.theirs.settings.get("quorum.expected_votes", "")
+        names = self._original_names()
+        votes = self.user_config.settings.get("quorum.expected_votes", "")
         if len(names) > 1:
             self.nodes = len(names) + self.has_device
             if self.config.members or any(self.cib.nodes().values()):  # not from constraints
                 self.config.members = corosync_conf.members(len(names), self.has_device)
-        elif self.theirs.settings.get("quorum.two_node") == "1" or votes == "2":
+        elif self.user_config.settings.get("quorum.two_node") == "1" or votes == "2":
             self.nodes = 2
 
         is_knet = self.corosync.get("totem.transport", "knet") == "knet"
         self.ports = {**self.ports, 5405: "knet" if is_knet else "totem", 5403: "qnetd"}
-        self._fit_cib(names)
+        self._adapt_cib(names)
         if self.cib.has_migration_threshold():
             self.procedures = {"server-crash": "cleanup"}
 
@@ -295,37 +297,37 @@ class Pacemaker(MovingAddress):
         return Cib(files[0] if files else ConfigFile(CIB_FILE.name, DEFAULT_FILE))
 
     def _corosync_settings(self) -> dict[str, str]:
-        ours = {
+        managed = {
             "totem.version": "2",
             "totem.cluster_name": "ring",
             "quorum.provider": "corosync_votequorum",
         }
-        given = self.theirs.settings | {
+        configured = self.user_config.settings | {
             name: value for name, value in self.overrides.items() if name not in self.properties
         }
-        if SHORT:
-            ours["totem.token"] = "1000"
+        if USE_SHORT_TIMEOUTS:
+            managed["totem.token"] = "1000"
 
         if WITNESSES:
-            ours |= {"quorum.device.model": "net", "quorum.device.net.algorithm": "ffsplit"}
-            given |= {"quorum.device.net.host": WITNESSES[0], "quorum.device.net.tls": "off"}
-            if (ours | given)["quorum.device.net.algorithm"] == "ffsplit":
-                ours["quorum.device.votes"] = "1"
-        elif len(MEMBERS) == 2 and not self.theirs.settings:
-            ours["quorum.two_node"] = "1"
-        self.list_defaults((name for name in ours if name.startswith("quorum.")), given)
-        return ours | given | COROSYNC_PROCESS
+            managed |= {"quorum.device.model": "net", "quorum.device.net.algorithm": "ffsplit"}
+            configured |= {"quorum.device.net.host": WITNESSES[0], "quorum.device.net.tls": "off"}
+            if (managed | configured)["quorum.device.net.algorithm"] == "ffsplit":
+                managed["quorum.device.votes"] = "1"
+        elif len(MEMBERS) == 2 and not self.user_config.settings:
+            managed["quorum.two_node"] = "1"
+        self.list_defaults((name for name in managed if name.startswith("quorum.")), configured)
+        return managed | configured | COROSYNC_PROCESS
 
-    def _their_names(self) -> list[str]:
+    def _original_names(self) -> list[str]:
         """Returns the names that the CIB has for their nodes, in the order of Corosync."""
         in_cib = self.cib.nodes()
-        if len(self.theirs.names) < 2:
+        if len(self.user_config.names) < 2:
             return list(in_cib)
 
         by_id = {number: name for name, number in in_cib.items()}
         names = [
             name if name in in_cib else by_id.get(node.get("nodeid", "-"), name)
-            for name, node in zip(self.theirs.names, self.theirs.nodes, strict=True)
+            for name, node in zip(self.user_config.names, self.user_config.nodes, strict=True)
         ]
         others = [name for name in in_cib if name not in names]
         names = [others.pop(0) if others and name not in in_cib else name for name in names]
@@ -335,24 +337,28 @@ class Pacemaker(MovingAddress):
 
     def _node_settings(self, node: str) -> dict[str, str]:
         index = MEMBERS.index(node)
-        theirs = self.theirs.nodes[index] if index < len(self.theirs.nodes) else {}
-        taken = [int(one["nodeid"]) for one in self.theirs.nodes if one.get("nodeid", "").isdigit()]
+        user_config = self.user_config.nodes[index] if index < len(self.user_config.nodes) else {}
+        used_ids = [
+            int(item["nodeid"])
+            for item in self.user_config.nodes
+            if item.get("nodeid", "").isdigit()
+        ]
         return {
-            "nodeid": str(max(taken, default=0) + index + 1),
-            **theirs,
+            "nodeid": str(max(used_ids, default=0) + index + 1),
+            **user_config,
             "name": node,
             "ring0_addr": node,
         }
 
-    def _fit_cib(self, names: Sequence[str]) -> None:
+    def _adapt_cib(self, names: Sequence[str]) -> None:
         ids = {node: self._node_settings(node)["nodeid"] for node in MEMBERS}
-        self.cib.fit(dict(zip(names, MEMBERS, strict=False)), ids)
+        self.cib.adapt(dict(zip(names, MEMBERS, strict=False)), ids)
 
         # The load that Pacemaker sees is that of the whole machine, and must not slow it down.
-        ours = {"load-threshold": "10000%"}
-        if SHORT and "dc-deadtime" not in self.cib.properties():
-            ours["dc-deadtime"] = "3s"
-        self.cib.set_properties(ours | self.properties)
+        managed = {"load-threshold": "10000%"}
+        if USE_SHORT_TIMEOUTS and "dc-deadtime" not in self.cib.properties():
+            managed["dc-deadtime"] = "3s"
+        self.cib.set_properties(managed | self.properties)
 
         self.fences = is_true(self.cib.properties().get("stonith-enabled", "true"))
         wants_devices = "stonith-enabled" in self.properties or self.cib.watchdog_s
@@ -377,9 +383,9 @@ class Pacemaker(MovingAddress):
 
     def version(self) -> str:
         for program in "crm_resource", "ip", "ping", f"{OCF_AGENTS}/heartbeat/IPaddr2":
-            require(program)
-        corosync = output("corosync", "-v").split("'")[1]
-        return f"Pacemaker {output('pacemakerd', '--version').split()[1]}, Corosync {corosync}"
+            require_program(program)
+        corosync = run_program("corosync", "-v").split("'")[1]
+        return f"Pacemaker {run_program('pacemakerd', '--version').split()[1]}, Corosync {corosync}"
 
     def failover_s(self) -> float:
         if NODE in WITNESSES:
@@ -393,8 +399,8 @@ class Pacemaker(MovingAddress):
         return seconds(self.corosync.get("totem.token", 3000)) + max(0, members - 2) * each_ms
 
     def _node_failover_s(self) -> float:
-        token_ms = seconds(self.in_force.get("totem.token")) or self._token_ms()
-        consensus_ms = seconds({**self.corosync, **self.in_force}.get("totem.consensus"))
+        token_ms = seconds(self.effective_settings.get("totem.token")) or self._token_ms()
+        consensus_ms = seconds({**self.corosync, **self.effective_settings}.get("totem.consensus"))
         membership_s = (token_ms + (consensus_ms or 1.2 * token_ms)) / 1000
         return 1.3 * membership_s + 2 + (self.cib.fence_delay_s() if self.fences else 0)
 
@@ -428,10 +434,10 @@ class Pacemaker(MovingAddress):
         for name in "log", "resource-agents", "corosync-qnetd", "corosync-qdevice":
             (RUN_DIR / name).mkdir(exist_ok=True)
         if NODE in WITNESSES:
-            begin_as(KIND)
+            register_as(KIND)
             return Server(["corosync-qnetd", "-f", "-s", "off"]).run()
 
-        require_same(self.properties)
+        require_same_settings(self.properties)
         mount_folders()
         install_agents()
         self._write_files()
@@ -440,7 +446,7 @@ class Pacemaker(MovingAddress):
         # A machine that was back before the others had missed it would be told of its own fencing.
         if WAS_READY and self.fences:
             time.sleep(self._node_failover_s())
-        begin_as(KIND)  # this waits for all, for one that is late would be fenced
+        register_as(KIND)  # this waits for all, for one that is late would be fenced
         return self._run_member()
 
     def _run_member(self) -> int:
@@ -468,7 +474,7 @@ class Pacemaker(MovingAddress):
         signal.signal(signal.SIGTERM, lambda *_: stops.set())
         corosync = start_corosync()
         if has_exited():
-            start_again()
+            start_server()
 
         wait_until(lambda: corosync.poll() is not None or (stops.is_set() and not PACEMAKER_RUNS))
         corosync.terminate()
@@ -490,12 +496,12 @@ class Pacemaker(MovingAddress):
 
     def role(self) -> Role | None:
         if NODE in WITNESSES:
-            output("corosync-qnetd-tool", "-s")
+            run_program("corosync-qnetd-tool", "-s")
             return Role("witness")
 
-        if not self._watcher.ident:
+        if not self._membership_thread.ident:
             self._has_joined = has_joined()
-            self._watcher.start()
+            self._membership_thread.start()
         self._has_joined &= bool(PACEMAKER_RUNS)
         if has_address():
             return Role("leader")
@@ -508,33 +514,35 @@ class Pacemaker(MovingAddress):
         if NODE in WITNESSES:
             return {}
 
-        keys = dict(re.findall(r"^(\S+) \(\w+\) = (.*)", output("corosync-cmapctl"), re.MULTILINE))
-        cib = ask_xml("cibadmin", "--query", "--scope=configuration")
-        told = {
+        keys = dict(
+            re.findall(r"^(\S+) \(\w+\) = (.*)", run_program("corosync-cmapctl"), re.MULTILINE)
+        )
+        cib = query_xml("cibadmin", "--query", "--scope=configuration")
+        reported = {
             **keys,
             **with_prefix(keys, "runtime.config."),
             **property_defaults(),
             **pairs(cib, "crm_config/*"),
             **pairs(cib, "rsc_defaults/*"),
         }
-        return picked(told, [*REPORTED, *self.overrides])
+        return pick(reported, [*REPORTED, *self.overrides])
 
-    def given_settings(self) -> Mapping[str, object]:
-        given = self.corosync | self.cib.properties()
-        if "totem.token" in given:
-            given["totem.token"] = str(round(self._token_ms()))
-        return {} if NODE in WITNESSES else picked(given, [*REPORTED, *self.overrides])
+    def configured_settings(self) -> Mapping[str, object]:
+        configured = self.corosync | self.cib.properties()
+        if "totem.token" in configured:
+            configured["totem.token"] = str(round(self._token_ms()))
+        return {} if NODE in WITNESSES else pick(configured, [*REPORTED, *self.overrides])
 
     # ---- actions ----
 
     def _crm_resource(self, *words: str) -> str:
-        return output("crm_resource", f"--resource={self.cib.addresses[0]}", *words)
+        return run_program("crm_resource", f"--resource={self.cib.addresses[0]}", *words)
 
     @action
     def resign(self, target: str | None = None) -> str:
         """crm_resource --move or --ban, and --clear as soon as the address runs elsewhere"""
 
-        def heirs() -> set[str]:
+        def successors() -> set[str]:
             return set(re.findall(r"running on: (\w+)", self._crm_resource("--locate"))) - {NODE}
 
         if not has_address():
@@ -542,7 +550,7 @@ class Pacemaker(MovingAddress):
         node = f"--node={target or NODE}"
         try:
             self._crm_resource("--move" if target else "--ban", node)
-            found = wait_until(heirs, timeout_s=30, every_s=0.3)
+            found = wait_until(successors, timeout_s=30, every_s=0.3)
         finally:
             self._crm_resource("--clear", node)
 
@@ -576,5 +584,5 @@ class Pacemaker(MovingAddress):
 
         A node that has reached a resource's migration-threshold may not run it until then. See
         "Moving Resources Due to Failure" in Pacemaker Explained."""
-        output("crm_resource", "--cleanup", f"--node={NODE}")
+        run_program("crm_resource", "--cleanup", f"--node={NODE}")
         return f"the failures on {NODE} are forgotten"

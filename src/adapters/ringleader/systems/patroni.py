@@ -21,7 +21,7 @@ from ringleader.formats.patroni import (
     MEMBER_FILE,
     TIMEOUTS,
     as_flags,
-    at,
+    get_path,
     read_dynamic,
     read_members,
     read_overrides,
@@ -30,17 +30,17 @@ from ringleader.formats.postgres import (
     HBA_FILE,
     HBA_LINES,
     SERVER_FILE,
+    filter_server_settings,
     is_on,
-    kept_server_settings,
     program,
     psycopg2,
 )
 from ringleader.membership import (
+    activate_spare,
     become_spare,
-    began_as,
-    begin_as,
-    end_spare,
-    require_same,
+    register_as,
+    registered_as,
+    require_same_settings,
     spare_option,
 )
 from ringleader.node import (
@@ -50,25 +50,25 @@ from ringleader.node import (
     NODE,
     NODE_DIR,
     RUN_DIR,
-    SHORT,
+    USE_SHORT_TIMEOUTS,
     WAS_READY,
-    Mark,
+    Marker,
     fence,
     log,
     write_lines,
 )
-from ringleader.process import Process, not_root, output, require
+from ringleader.process import Process, require_program, run_program, unprivileged_prefix
 from ringleader.proxy import Proxy, http_check
 from ringleader.server import Server, run_manager
-from ringleader.settings import Tree, merged, picked, seconds, with_prefix
+from ringleader.settings import Tree, merge, pick, seconds, with_prefix
 from ringleader.shared import etcd
-from ringleader.shared.http import ask_http
+from ringleader.shared.http import http_request
 from ringleader.shared.postgres import (
     APPLY_DELAY,
+    CONFIG_ERROR,
     DATA,
     PORT,
     PROXY_CHECK,
-    REFUSAL,
     SCHEMA,
     PostgresCluster,
     check_parameters,
@@ -80,7 +80,7 @@ API_PORT = 8008
 WATCHDOG_DEVICE = RUN_DIR / "watchdog"
 PARAMETERS = "postgresql.parameters."
 APPLIED_SETTINGS = DATA / "patroni.dynamic.json"
-ETCD_FAILED = Mark("etcd-failed", RUN_DIR)
+ETCD_FAILED = Marker("etcd-failed", RUN_DIR)
 ETCD_JOIN_FLAGS = RUN_DIR / "etcd-join-flags"  # from the action `replace-etcd`
 
 LOCAL_DEFAULTS = {
@@ -105,25 +105,25 @@ REPORTED = (
 )
 
 
-def ask_patroni(path: str, body: object = None, method: str = "", timeout_s: float = 60) -> Any:
-    return ask_http(NODE, API_PORT, path, body, method=method, timeout_s=timeout_s)
+def patroni_request(path: str, body: object = None, method: str = "", timeout_s: float = 60) -> Any:
+    return http_request(NODE, API_PORT, path, body, method=method, timeout_s=timeout_s)
 
 
 def etcd_serves(node: str) -> bool:
-    return "." in ask_http(node, etcd.CLIENT_PORT, "/version")["etcdcluster"]
+    return "." in http_request(node, etcd.CLIENT_PORT, "/version")["etcdcluster"]
 
 
-def spawn_etcd(founders: Sequence[str], *flags: str) -> Process:
+def spawn_etcd(initial_members: Sequence[str], *flags: str) -> Process:
     """Waits until a new one serves or has exited, or else Patroni would sleep for 5 s.
     The node's SIGTERM must not reach it, because Patroni needs it to hand over."""
     settings = {
-        **etcd.member_settings(founders),
+        **etcd.member_settings(initial_members),
         "advertise-client-urls": f"http://{IP}:{etcd.CLIENT_PORT}",
         "data-dir": "etcd",
         "logger": "zap",
         "log-level": "info" if KIND == "witness" else "error",
         "pre-vote": "true",
-        "election-timeout": 500 if SHORT else 1000,
+        "election-timeout": 500 if USE_SHORT_TIMEOUTS else 1000,
     }
     has_data = os.path.exists("etcd")
     command = ["etcd", *etcd.as_flags(settings), *flags]
@@ -132,12 +132,12 @@ def spawn_etcd(founders: Sequence[str], *flags: str) -> Process:
     return process
 
 
-def start_etcd(founders: Sequence[str]) -> Process:
-    process = spawn_etcd(founders)
+def start_etcd(initial_members: Sequence[str]) -> Process:
+    process = spawn_etcd(initial_members)
     if process.returncode is None:
         return process
 
-    if not WAS_READY or len(founders) == 1:
+    if not WAS_READY or len(initial_members) == 1:
         raise Failed("etcd does not start")
 
     shutil.rmtree("etcd", ignore_errors=True)  # the others know it, but it has lost its disk
@@ -145,7 +145,7 @@ def start_etcd(founders: Sequence[str]) -> Process:
     ETCD_FAILED.set()
     wait_until(ETCD_JOIN_FLAGS.exists)
     ETCD_FAILED.clear()
-    return spawn_etcd(founders, *ETCD_JOIN_FLAGS.read_text().split())
+    return spawn_etcd(initial_members, *ETCD_JOIN_FLAGS.read_text().split())
 
 
 def run_watchdog(pipe: int) -> None:
@@ -174,7 +174,7 @@ def wait_for_shutdown() -> int:
 
 
 def has_tag(member: Mapping[str, Any], *names: str) -> bool:
-    return any(at(member, f"tags.{name}") for name in names)
+    return any(get_path(member, f"tags.{name}") for name in names)
 
 
 class Patroni(PostgresCluster):
@@ -224,8 +224,8 @@ class Patroni(PostgresCluster):
     procedures = {"wipe": "replace-etcd"}
     proxy = Proxy(PORT, http_check("/primary"), API_PORT, check_pattern=PROXY_CHECK)
     cost = Cost(millicores=95, memory_mib=120, disk_mib=150)
-    remedies = replace(
-        PostgresCluster.remedies,
+    advice = replace(
+        PostgresCluster.advice,
         lost_writes="see `synchronous_mode` [synchronous_mode=false|off|]; "
         "see `synchronous_mode_strict` [synchronous_mode!=false|off|] "
         "[synchronous_mode_strict=false|off|]",
@@ -247,93 +247,101 @@ class Patroni(PostgresCluster):
             raise UsageError("with the tag nofailover no node may lead: add the others' files")
 
         dynamic = read_dynamic(self.config) if self.config_files else DEBIAN_SETTINGS
-        self.postgresql_conf = merged(*self.config.parse(SERVER_FILE, kept_server_settings))
+        self.postgresql_conf = merge(*self.config.parse(SERVER_FILE, filter_server_settings))
 
         # The three timeouts must fit each other, so they are short together or not at all.
-        short = SHORT_TIMEOUTS if SHORT and not dynamic.keys() & TIMEOUTS else {}
+        short = SHORT_TIMEOUTS if USE_SHORT_TIMEOUTS and not dynamic.keys() & TIMEOUTS else {}
         local_overrides, self.dynamic_overrides = read_overrides(self.overrides)
-        parameters = merged(SHORT_PARAMETERS if SHORT else {}, self._common_parameters())
+        parameters = merge(
+            SHORT_PARAMETERS if USE_SHORT_TIMEOUTS else {}, self._common_parameters()
+        )
         base = {**short, "postgresql": {"parameters": parameters}}
-        self.dynamic = merged(base, dynamic, self.dynamic_overrides)
+        self.dynamic = merge(base, dynamic, self.dynamic_overrides)
 
         # As in postgresql.base.conf, the rest of this node's file yields to Patroni's parameters.
-        dynamic_parameters = at(self.dynamic, "postgresql.parameters")
-        rest = picked(
-            self.postgresql_conf, sorted(self.postgresql_conf.keys() - dynamic_parameters)
-        )
-        self.member = merged(
+        dynamic_parameters = get_path(self.dynamic, "postgresql.parameters")
+        rest = pick(self.postgresql_conf, sorted(self.postgresql_conf.keys() - dynamic_parameters))
+        self.member = merge(
             LOCAL_DEFAULTS,
             {"postgresql": {"parameters": rest}},
             members[tuple(self.config.files(MEMBER_FILE))],
             local_overrides,
         )
-        given = merged(self.dynamic, self.member)
+        configured = merge(self.dynamic, self.member)
         names = (f"postgresql.basebackup.{flag}" for flag in QUICK_COPY)
-        self.list_defaults(name for name in names if at(given, name) is None)
+        self.list_defaults(name for name in names if get_path(configured, name) is None)
 
-        self.superuser = at(self.member, "postgresql.authentication.superuser.username")
-        self.password = at(self.member, "postgresql.authentication.superuser.password", "")
-        self.command = [*not_root(), "patroni", "patroni.yml"]
+        self.superuser = get_path(self.member, "postgresql.authentication.superuser.username")
+        self.password = get_path(self.member, "postgresql.authentication.superuser.password", "")
+        self.command = [*unprivileged_prefix(), "patroni", "patroni.yml"]
 
     def _common_parameters(self) -> Tree:
         """Returns the settings of postgresql.conf on which all members agree. They become dynamic
         settings, because Patroni takes some only from the cluster."""
         layers = {tuple(self.config.files(SERVER_FILE, node)) for node in MEMBERS}
-        others = [merged(*map(kept_server_settings, files)) for files in layers]
-        own = self.postgresql_conf.items()
-        return {name: value for name, value in own if all(one.get(name) == value for one in others)}
+        others = [merge(*map(filter_server_settings, files)) for files in layers]
+        local = self.postgresql_conf.items()
+        return {
+            name: value for name, value in local if all(item.get(name) == value for item in others)
+        }
 
     def _name_of(self, node: str) -> str:
         return self.config.identity_owner("name", node)
 
     def _patroni_version(self) -> str:
-        return output("patroni", "--version").split()[-1]
+        return run_program("patroni", "--version").split()[-1]
 
     def version(self) -> str:
-        require("etcd")
+        require_program("etcd")
         return f"{super().version()}, Patroni {self._patroni_version()}"
 
     def running_version(self) -> str:
         if KIND == "witness":
             return self.version()
-        status = ask_patroni("/patroni", timeout_s=5)
+        status = patroni_request("/patroni", timeout_s=5)
         return f"{super().running_version()}, Patroni {status['patroni']['version']}"
 
     def failover_s(self) -> float:
         if KIND == "witness":
             return 0
-        timeouts = merged(TIMEOUTS, self.dynamic, self.in_force)
+        timeouts = merge(TIMEOUTS, self.dynamic, self.effective_settings)
         return int(timeouts["ttl"]) + max(int(timeouts["loop_wait"]), 5)
 
     # ---- patroni.yml ----
 
     def _etcd_nodes(self) -> list[str]:
-        return began_as("witness") if self.etcd_place == "apart" else began_as("member", "witness")
+        return (
+            registered_as("witness")
+            if self.etcd_place == "apart"
+            else registered_as("member", "witness")
+        )
 
     def _watchdog(self) -> Tree:
         """No setting may choose another device, which would reset the real machine."""
         return {
             "mode": "automatic" if "watchdog" in self.member else "off",
-            **({"safety_margin": -1} if SHORT else {}),
+            **({"safety_margin": -1} if USE_SHORT_TIMEOUTS else {}),
             **self.member.get("watchdog", {}),
             "driver": "testing",
             "device": str(WATCHDOG_DEVICE),
         }
 
     def _bootstrap(self) -> Tree:
-        given = self.member["bootstrap"]
-        ours = shlex.join([*psql_command(), f"--command={SCHEMA}", *self.init_flags])
-        theirs = given.get("post_bootstrap") or given.get("post_init") or "true"
+        configured = self.member["bootstrap"]
+        schema_command = shlex.join([*psql_command(), f"--command={SCHEMA}", *self.init_flags])
+        user_command = configured.get("post_bootstrap") or configured.get("post_init") or "true"
         return {
             "dcs": self.dynamic,
-            "initdb": as_flags({"wal-segsize": self.wal_segment_mb, **given["initdb"]}),
-            "post_bootstrap": shlex.join(["sh", "-c", f'{theirs} "$0" && {ours} "$0"']),
+            "initdb": as_flags({"wal-segsize": self.wal_segment_mb, **configured["initdb"]}),
+            "post_bootstrap": shlex.join(
+                ["sh", "-c", f'{user_command} "$0" && {schema_command} "$0"']
+            ),
         }
 
     def _postgresql(self) -> Tree:
-        given = merged(self.dynamic, self.member)["postgresql"]
-        basebackup = {**QUICK_COPY, **given.get("basebackup", {})}
-        replicator = at(given, "authentication.replication.username", "replicator")
+        configured = merge(self.dynamic, self.member)["postgresql"]
+        basebackup = {**QUICK_COPY, **configured.get("basebackup", {})}
+        replicator = get_path(configured, "authentication.replication.username", "replicator")
         return {
             "listen": f"0.0.0.0:{PORT}",
             "connect_address": f"{IP}:{PORT}",
@@ -348,7 +356,7 @@ class Patroni(PostgresCluster):
 
     def _write_file(self) -> None:
         hosts = [IP] if NODE in self._etcd_nodes() else self._etcd_nodes()
-        ours = {
+        managed = {
             "name": self._name_of(NODE),
             "restapi": {"listen": f"0.0.0.0:{API_PORT}", "connect_address": f"{IP}:{API_PORT}"},
             "etcd3": {"hosts": [f"{host}:{etcd.CLIENT_PORT}" for host in hosts]},
@@ -356,7 +364,7 @@ class Patroni(PostgresCluster):
             "bootstrap": self._bootstrap(),
             "postgresql": self._postgresql(),
         }
-        write_lines(NODE_DIR / "patroni.yml", [yaml.safe_dump(merged(self.member, ours))])
+        write_lines(NODE_DIR / "patroni.yml", [yaml.safe_dump(merge(self.member, managed))])
 
     # ---- starting ----
 
@@ -375,20 +383,20 @@ class Patroni(PostgresCluster):
         self._write_file()
         remove_stale_lock()
         start_watchdog()
-        refusal = f"{REFUSAL}|(psql:.*ERROR.+|initdb: (?:error|unrecognized).+)"
-        return Server(self.command, refusal=refusal).run()
+        config_error = f"{CONFIG_ERROR}|(psql:.*ERROR.+|initdb: (?:error|unrecognized).+)"
+        return Server(self.command, config_error=config_error).run()
 
     def start(self) -> int:
         os.chdir(NODE_DIR)
-        begin_as("spare" if self.spare else KIND)
-        if not (founders := self._etcd_nodes()):
+        register_as("spare" if self.spare else KIND)
+        if not (initial_members := self._etcd_nodes()):
             raise UsageError("etcd=apart needs a node such as --set kinds=D=witness")
         if KIND == "member":
-            require_same(self.dynamic_overrides)
+            require_same_settings(self.dynamic_overrides)
 
-        store = start_etcd(founders) if NODE in founders else None
+        store = start_etcd(initial_members) if NODE in initial_members else None
         if not store and not WAS_READY:
-            wait_until(lambda: all(map(etcd_serves, founders)))
+            wait_until(lambda: all(map(etcd_serves, initial_members)))
 
         status = wait_for_shutdown() if KIND == "witness" else self._run_patroni()
         if store and status == 0:
@@ -402,7 +410,7 @@ class Patroni(PostgresCluster):
 
     def restart_server(self) -> None:
         """Patroni starts PostgreSQL by itself, except in maintenance mode."""
-        if at(wait_until(lambda: ask_patroni("/cluster")), "pause"):
+        if get_path(wait_until(lambda: patroni_request("/cluster")), "pause"):
             self.restart()
 
     # ---- watching ----
@@ -411,35 +419,35 @@ class Patroni(PostgresCluster):
         if KIND == "member":
             return super().role()
 
-        status = etcd.order(NODE, "maintenance/status", timeout_s=1)
+        status = etcd.gateway_request(NODE, "maintenance/status", timeout_s=1)
         if self.etcd_place != "apart":
             return Role("witness")
         leads = status.get("leader") == status["header"]["member_id"]
         return Role("store-leader" if leads else "store")
 
     def holds_data(self) -> bool:
-        given = merged(self.dynamic, self.member)
-        return not seconds(at(given, f"postgresql.recovery_conf.{APPLY_DELAY}"))
+        configured = merge(self.dynamic, self.member)
+        return not seconds(get_path(configured, f"postgresql.recovery_conf.{APPLY_DELAY}"))
 
-    def _lacks_synchronous_standby(self, members: Sequence[Tree]) -> bool:
+    def _needs_synchronous_standby(self, members: Sequence[Tree]) -> bool:
         mode = self.dynamic.get("synchronous_mode")
-        unfit = "nosync", "nofailover", "replicatefrom"
-        roles = {member["role"] for member in members if not has_tag(member, *unfit)}
+        excluded_tags = "nosync", "nofailover", "replicatefrom"
+        roles = {member["role"] for member in members if not has_tag(member, *excluded_tags)}
         return (is_on(mode) or mode == "quorum") and roles - {"leader"} == {"replica"}
 
     def is_complete(self) -> bool:
         if self.role().name != "leader":
             return False
 
-        founders = began_as("member")
+        initial_members = registered_as("member")
         query = "select state from pg_stat_replication"
-        states = [state for node in founders for (state,) in self.connect(node).rows(query)]
-        if states != ["streaming"] * (len(founders) - 1):
+        states = [state for node in initial_members for (state,) in self.connect(node).rows(query)]
+        if states != ["streaming"] * (len(initial_members) - 1):
             return False
 
-        members = ask_patroni("/cluster", timeout_s=2).get("members", [])
+        members = patroni_request("/cluster", timeout_s=2).get("members", [])
         running = [member for member in members if member["state"] in ("running", "streaming")]
-        return len(running) == len(founders) and not self._lacks_synchronous_standby(members)
+        return len(running) == len(initial_members) and not self._needs_synchronous_standby(members)
 
     def read_settings(self) -> Mapping[str, object]:
         """GET /config shows what is in etcd. The file has what this Patroni has made of that."""
@@ -450,22 +458,24 @@ class Patroni(PostgresCluster):
         stored = json.loads(APPLIED_SETTINGS.read_text())
         names = [name for name in (*REPORTED, *self.overrides) if not name.startswith(PARAMETERS)]
         return {
-            **{name: at(stored, name) for name in names if at(stored, name) is not None},
+            **{
+                name: get_path(stored, name) for name in names if get_path(stored, name) is not None
+            },
             **self.read_parameters(*with_prefix(self.overrides, PARAMETERS)),
         }
 
-    def given_settings(self) -> Mapping[str, object]:
+    def configured_settings(self) -> Mapping[str, object]:
         """Patroni tells neither its defaults nor the settings of one member."""
         if KIND == "witness":
             return {}
 
-        given = merged(TIMEOUTS, self.dynamic, {"postgresql": self.member["postgresql"]})
+        configured = merge(TIMEOUTS, self.dynamic, {"postgresql": self.member["postgresql"]})
         names = *TIMEOUTS, "synchronous_mode", "postgresql.use_pg_rewind"
-        parameters = at(given, "postgresql.parameters")
+        parameters = get_path(configured, "postgresql.parameters")
         return {
-            **{name: at(given, name, False) for name in names},
-            **picked(given, REPORTED),
-            **self.given_parameters(parameters, *with_prefix(self.overrides, PARAMETERS)),
+            **{name: get_path(configured, name, False) for name in names},
+            **pick(configured, REPORTED),
+            **self.configured_parameters(parameters, *with_prefix(self.overrides, PARAMETERS)),
             "watchdog.mode": self._watchdog()["mode"] or "off",
         }
 
@@ -474,37 +484,37 @@ class Patroni(PostgresCluster):
     @action
     def resign(self, target: str | None = None) -> str:
         """patronictl switchover"""
-        return str(ask_patroni("/switchover", {"leader": NODE, "candidate": target}))
+        return str(patroni_request("/switchover", {"leader": NODE, "candidate": target}))
 
     @action
     def promote(self) -> str:
         """patronictl failover, with this node as the candidate"""
-        return str(ask_patroni("/failover", {"candidate": NODE}))
+        return str(patroni_request("/failover", {"candidate": NODE}))
 
     @action
     def restart(self) -> str:
         """patronictl restart"""
-        return str(ask_patroni("/restart", {}))
+        return str(patroni_request("/restart", {}))
 
     @action
     def reinit(self) -> str:
         """patronictl reinit --force"""
-        return str(ask_patroni("/reinitialize", {"force": True}))
+        return str(patroni_request("/reinitialize", {"force": True}))
 
     @action
     def replace_etcd(self) -> str:
         """etcdctl member remove and member add, if this node's etcd has lost its disk
 
         See "Replace a failed machine" in etcd's guide to runtime reconfiguration."""
-        founders = self._etcd_nodes()
-        if NODE not in founders:
+        initial_members = self._etcd_nodes()
+        if NODE not in initial_members:
             return f"{NODE} runs no etcd, so nothing was done"
 
         wait_until(lambda: ETCD_FAILED or etcd_serves(NODE))
         if not ETCD_FAILED:
             return f"etcd runs on {NODE}, so nothing was done"
 
-        others = [node for node in founders if node != NODE]
+        others = [node for node in initial_members if node != NODE]
         write_lines(ETCD_JOIN_FLAGS, etcd.replace_etcd_member(others))
         wait_until(lambda: etcd_serves(NODE))
         return f"{NODE} is a new member of etcd"
@@ -512,20 +522,20 @@ class Patroni(PostgresCluster):
     @action
     def maintenance_on(self) -> str:
         """patronictl pause"""
-        ask_patroni("/config", {"pause": True}, "PATCH")
+        patroni_request("/config", {"pause": True}, "PATCH")
         return "Patroni's automatic failover is paused"
 
     @action
     def maintenance_off(self) -> str:
         """patronictl resume"""
-        ask_patroni("/config", {"pause": None}, "PATCH")
+        patroni_request("/config", {"pause": None}, "PATCH")
         return "Patroni's automatic failover is resumed"
 
     @action
     def join(self) -> str:
         """Starts Patroni on this spare."""
-        end_spare()
-        if not wait_until(lambda: ask_patroni("/health"), timeout_s=120, every_s=0.3):
+        activate_spare()
+        if not wait_until(lambda: patroni_request("/health"), timeout_s=120, every_s=0.3):
             raise Failed(f"PostgreSQL does not run on {NODE}")
         return f"{NODE} has joined the cluster"
 

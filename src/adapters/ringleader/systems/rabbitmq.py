@@ -12,49 +12,55 @@ from typing import Any, NoReturn
 from urllib.parse import quote
 
 from ringleader import (
+    Advice,
     Client,
     Cost,
     Failed,
     Library,
     Option,
     Refused,
-    Remedies,
     Role,
     System,
     action,
 )
-from ringleader.errors import failures, reason_of, wait_until
-from ringleader.formats.rabbitmq import RABBITMQ_FILE, kept_settings
-from ringleader.membership import began_as, begin_as, end_spare, spare_option, successor
-from ringleader.network import Link
+from ringleader.errors import error_message, failures, wait_until
+from ringleader.formats.rabbitmq import RABBITMQ_FILE, filter_settings
+from ringleader.membership import (
+    activate_spare,
+    choose_successor,
+    register_as,
+    registered_as,
+    spare_option,
+)
+from ringleader.network import Reconnector
 from ringleader.node import (
     KIND,
-    NEAREST,
+    MEMBERS_LOCAL_FIRST,
     NODE,
     NODE_DIR,
     PEERS,
     RUN_DIR,
     SHARED_DIR,
-    SHORT,
-    Mark,
+    USE_SHORT_TIMEOUTS,
+    Marker,
     log,
     write_lines,
 )
-from ringleader.process import output, require
+from ringleader.process import require_program, run_program
 from ringleader.proxy import Proxy, port_of, proxies
-from ringleader.server import Server, server_pid, start_again, stop_server
-from ringleader.settings import merged, picked, seconds
+from ringleader.server import Server, server_pid, start_server, stop_server
+from ringleader.settings import merge, pick, seconds
 
 pika = Library("pika", errors=("exceptions.AMQPError",))
 
 PORT = 5672
 QUEUE = "writes"
-HAS_QUEUE = Mark("has-queue")
+HAS_QUEUE = Marker("has-queue")
 STUCK_S = 2
 
 POLL_INTERVAL = "raft.adaptive_failure_detector.poll_interval"
 SHORT_SETTINGS = {POLL_INTERVAL: 1000, "net_ticktime": 8}
-REFUSAL = r"\[error\] <[\d.]+> +((?:You've tried to set|- ).*)"
+CONFIG_ERROR = r"\[error\] <[\d.]+> +((?:You've tried to set|- ).*)"
 
 # Does what `rabbitmqctl eval` does, without starting an Erlang for each question. Like every
 # port of a node, it can be reached only from the run's own network.
@@ -91,7 +97,7 @@ SETTINGS = {
 }
 
 
-def ask(code: str, timeout_s: float = 2, host: str = "127.0.0.1") -> list[str]:
+def evaluate(code: str, timeout_s: float = 2, host: str = "127.0.0.1") -> list[str]:
     """Returns the list that this Erlang code gives on that host; empty if it fails."""
     with socket.socket(type=socket.SOCK_DGRAM) as evaluator, contextlib.suppress(OSError):
         evaluator.settimeout(timeout_s)
@@ -101,37 +107,37 @@ def ask(code: str, timeout_s: float = 2, host: str = "127.0.0.1") -> list[str]:
     return []
 
 
-def order(code: str) -> None:
-    if (answer := ask(code, timeout_s=30)) != ["ok"]:
-        raise Failed(f"RabbitMQ answers: {' '.join(answer) or 'nothing'}")
+def evaluate_ok(code: str) -> None:
+    if (reply := evaluate(code, timeout_s=30)) != ["ok"]:
+        raise Failed(f"RabbitMQ answers: {' '.join(reply) or 'nothing'}")
 
 
 def applied_index() -> int:
-    if not (answer := ask(NAMES + APPLIED)):
+    if not (reply := evaluate(NAMES + APPLIED)):
         raise Failed("its replica of the queue does not answer")
-    return int(answer[0])
+    return int(reply[0])
 
 
 def queue_is_empty() -> bool:
     """A proxy runs no Erlang, so it asks the members."""
-    hosts = NEAREST if KIND == "proxy" else [NODE]
-    return any(ask(NAMES + MESSAGES, host=host) == ["0"] for host in hosts)
+    hosts = MEMBERS_LOCAL_FIRST if KIND == "proxy" else [NODE]
+    return any(evaluate(NAMES + MESSAGES, host=host) == ["0"] for host in hosts)
 
 
-class Late(BaseException):
+class AlarmTimeout(BaseException):
     """Interrupts pika, which has no timeout for an answer."""
 
 
 @contextlib.contextmanager
-def within(timeout_s: float) -> Iterator[None]:
+def time_limit(timeout_s: float) -> Iterator[None]:
     def interrupt(*_: object) -> NoReturn:
-        raise Late
+        raise AlarmTimeout
 
     signal.signal(signal.SIGALRM, interrupt)
     signal.setitimer(signal.ITIMER_REAL, timeout_s)
     try:
         yield
-    except Late:
+    except AlarmTimeout:
         raise TimeoutError from None
     finally:
         signal.setitimer(signal.ITIMER_REAL, 0)
@@ -177,7 +183,7 @@ class RabbitMQ(System):
     client_timeout_s = 2
     procedures = {"wipe": "replace"}
     cost = Cost(millicores=225, memory_mib=130, disk_mib=1)
-    remedies = Remedies(
+    advice = Advice(
         downtime=f"for a quicker failover, see `{POLL_INTERVAL}` and `net_ticktime`",
         app_blocked="Set a shorter heartbeat and a timeout for connecting.",
         app_silent_node="Give the client all nodes, and connect to another one after a failure.",
@@ -192,24 +198,26 @@ class RabbitMQ(System):
 
     def __init__(self, words: Sequence[str] = ()) -> None:
         super().__init__(words)
-        theirs = self.config.parse(RABBITMQ_FILE, kept_settings)
-        self.conf = merged(SHORT_SETTINGS if SHORT else {}, *theirs, self.overrides)
+        user_config = self.config.parse(RABBITMQ_FILE, filter_settings)
+        self.conf = merge(
+            SHORT_SETTINGS if USE_SHORT_TIMEOUTS else {}, *user_config, self.overrides
+        )
         self._leaderless_s = self._progress_s = time.monotonic()
         self._committed = ""
 
     def version(self) -> str:
-        home = require("rabbitmq-server").parent.parent
+        home = require_program("rabbitmq-server").parent.parent
         for plugin in home.glob("plugins/rabbit-*"):
             return f"RabbitMQ {plugin.name.removeprefix('rabbit-').removesuffix('.ez')}"
         raise Failed(f"RabbitMQ's plugins are not in {home}")
 
     def running_version(self) -> str:
-        for number in ask("[list_to_atom(rabbit_misc:version())]"):
+        for number in evaluate("[list_to_atom(rabbit_misc:version())]"):
             return "RabbitMQ " + number.strip("'")
         raise Failed("RabbitMQ does not answer")
 
     def failover_s(self) -> float:
-        poll_ms = {**self.conf, **self.in_force}.get(POLL_INTERVAL, 5000)
+        poll_ms = {**self.conf, **self.effective_settings}.get(POLL_INTERVAL, 5000)
         return 2 * seconds(poll_ms, unit_s=0.001) + 2
 
     def url(self, host: str, port: int) -> str:
@@ -252,7 +260,7 @@ class RabbitMQ(System):
 
     def start(self) -> int:
         os.chdir(NODE_DIR)
-        begin_as("spare" if self.spare else "member")
+        register_as("spare" if self.spare else "member")
 
         settings = {
             **self.conf,
@@ -260,7 +268,7 @@ class RabbitMQ(System):
             "log.console.use_colors": "off",
             "cluster_formation.peer_discovery_backend": "classic_config",
         }
-        for i, host in enumerate(sorted({NODE, *began_as("member")}), 1):
+        for i, host in enumerate(sorted({NODE, *registered_as("member")}), 1):
             settings[f"cluster_formation.classic_config.nodes.{i}"] = f"rabbit@{host}"
         write_lines(NODE_DIR / "rabbitmq.conf", (f"{key} = {settings[key]}" for key in settings))
 
@@ -269,7 +277,7 @@ class RabbitMQ(System):
         cookie.write_text("ring")
 
         command = ["rabbitmq-server", "-eval", EVALUATOR]
-        return Server(command, refusal=REFUSAL, popen={"env": self._environment()}).run()
+        return Server(command, config_error=CONFIG_ERROR, popen={"env": self._environment()}).run()
 
     def channel(self, host: str) -> Any:
         url = self.url(host, port_of(host, PORT))
@@ -277,38 +285,38 @@ class RabbitMQ(System):
 
     def _create_queue(self) -> None:
         """The first member does that, once all serve."""
-        members = began_as("member")
-        if members[0] != NODE or len(ask(SERVING)) != len(members):
+        members = registered_as("member")
+        if members[0] != NODE or len(evaluate(SERVING)) != len(members):
             return
 
         arguments = {"x-queue-type": "quorum", "x-quorum-initial-group-size": len(members)}
         if not self.version().startswith("RabbitMQ 3."):
             arguments["x-delivery-limit"] = -1
         try:
-            with within(10):
+            with time_limit(10):
                 self.channel(NODE).queue_declare(QUEUE, durable=True, arguments=arguments)
         except failures() as error:
-            log(f"client: the queue is not created: {reason_of(error)}")
+            log(f"client: the queue is not created: {error_message(error)}")
 
     # ---- watching ----
 
     def can_fail_over(self) -> bool:
-        if not any("@" in word for word in ask(NAMES + STATE)):
+        if not any("@" in word for word in evaluate(NAMES + STATE)):
             self._leaderless_s = time.monotonic()
             self._create_queue()
-            return bool(HAS_QUEUE and ask(NAMES + OBSERVES))
+            return bool(HAS_QUEUE and evaluate(NAMES + OBSERVES))
 
         # The failure detector misses a node that fails before it has been polled once.
         HAS_QUEUE.set()
-        poll_ms = ask(SETTINGS[POLL_INTERVAL])
+        poll_ms = evaluate(SETTINGS[POLL_INTERVAL])
         return bool(poll_ms) and time.monotonic() > self._leaderless_s + int(poll_ms[0]) / 1000
 
     def role(self) -> Role | None:
-        if not (state := ask(NAMES + STATE)):
+        if not (state := evaluate(NAMES + STATE)):
             self._progress_s = time.monotonic()
-            if ask("[rabbit_boot_state:get()]") == ["stopped"]:
+            if evaluate("[rabbit_boot_state:get()]") == ["stopped"]:
                 return Role("stopped")
-            return Role("observer") if ask(NAMES + OBSERVES) else None
+            return Role("observer") if evaluate(NAMES + OBSERVES) else None
 
         name, term, leader, committed, last = state
         if name != "leader" or committed != self._committed or committed == last:
@@ -322,15 +330,15 @@ class RabbitMQ(System):
         return Role(name, known_term, leader if name == "follower" and leader in PEERS else None)
 
     def holds_data(self) -> bool:
-        return not ask(NAMES + OBSERVES)
+        return not evaluate(NAMES + OBSERVES)
 
     def check_replication(self) -> None:
-        if ask("[rabbit_boot_state:get()]") != ["ready"]:
+        if evaluate("[rabbit_boot_state:get()]") != ["ready"]:
             raise Failed("RabbitMQ has not finished booting")
 
-        own = ask(NAMES + STATE)
-        leader = own[2].partition("@")[2] if own else ""
-        state = ask(NAMES + STATE, host=leader) if leader else []
+        local = evaluate(NAMES + STATE)
+        leader = local[2].partition("@")[2] if local else ""
+        state = evaluate(NAMES + STATE, host=leader) if leader else []
         if state[:1] != ["leader"]:
             raise Failed("its replica of the queue reaches no leader")
 
@@ -339,10 +347,10 @@ class RabbitMQ(System):
             raise Failed(f"it has applied Raft index {applied_index()} of {committed}")
 
     def read_settings(self) -> Mapping[str, object]:
-        return {name: value for name, code in SETTINGS.items() for value in ask(code)}
+        return {name: value for name, code in SETTINGS.items() for value in evaluate(code)}
 
-    def given_settings(self) -> Mapping[str, object]:
-        return picked(self.conf, [*SETTINGS, "cluster_partition_handling", *self.overrides])
+    def configured_settings(self) -> Mapping[str, object]:
+        return pick(self.conf, [*SETTINGS, "cluster_partition_handling", *self.overrides])
 
     def client(self) -> Client:
         return QueueClient(self)
@@ -350,10 +358,10 @@ class RabbitMQ(System):
     # ---- actions ----
 
     def _control(self, *command: str) -> str:
-        return output(*command, env=self._environment(), cwd=NODE_DIR).strip()
+        return run_program(*command, env=self._environment(), cwd=NODE_DIR).strip()
 
     def _add_replicas(self) -> None:
-        wait_until(lambda: ask("[rabbit:is_serving()]") == ["true"])
+        wait_until(lambda: evaluate("[rabbit:is_serving()]") == ["true"])
         report = self._control("rabbitmq-queues", "grow", f"rabbit@{NODE}", "all")
         if not wait_until(self.holds_data, timeout_s=10):
             raise Failed(f"{NODE} has no replica of the queue: {report}")
@@ -361,30 +369,30 @@ class RabbitMQ(System):
     @action
     def resign(self, target: str | None = None) -> str:
         """Transfers the queue's leadership, as `rabbitmq-queues rebalance` does."""
-        if ask(NAMES + STATE)[:1] != ["leader"]:
+        if evaluate(NAMES + STATE)[:1] != ["leader"]:
             raise Refused(f"{NODE} is not the leader of the queue")
 
-        serving = ask(SERVING, timeout_s=10)
-        follower = successor((peer for peer in PEERS if f"rabbit@{peer}" in serving), target)
-        order(NAMES + TRANSFER % follower)
+        serving = evaluate(SERVING, timeout_s=10)
+        follower = choose_successor((peer for peer in PEERS if f"rabbit@{peer}" in serving), target)
+        evaluate_ok(NAMES + TRANSFER % follower)
         return f"the leadership is being transferred to {follower}"
 
     @action
     def drain(self) -> str:
         """rabbitmq-upgrade drain"""
-        order("[rabbit_maintenance:drain()]")
+        evaluate_ok("[rabbit_maintenance:drain()]")
         return f"{NODE} is in maintenance mode"
 
     @action
     def undrain(self) -> str:
         """rabbitmq-upgrade revive"""
-        order("[rabbit_maintenance:revive()]")
+        evaluate_ok("[rabbit_maintenance:revive()]")
         return f"{NODE} has left maintenance mode"
 
     @action
     def join(self) -> str:
         """Starts this spare, which finds the cluster, and runs `rabbitmq-queues grow`."""
-        end_spare()
+        activate_spare()
         self._add_replicas()
         return f"{NODE} has joined the cluster"
 
@@ -400,7 +408,7 @@ class RabbitMQ(System):
         RabbitMQ's guide to quorum queues requires this of a member that is permanently lost."""
         wait_until(server_pid)
         stop_server(limit_s=1)
-        peer = next((peer for peer in PEERS if ask(SERVING, timeout_s=10, host=peer)), None)
+        peer = next((peer for peer in PEERS if evaluate(SERVING, timeout_s=10, host=peer)), None)
         if not peer:
             raise Failed("no other node is serving")
 
@@ -408,7 +416,7 @@ class RabbitMQ(System):
             "rabbitmqctl", f"--node=rabbit@{peer}", "forget_cluster_node", f"rabbit@{NODE}"
         )
         shutil.rmtree(NODE_DIR / "data", ignore_errors=True)
-        start_again()
+        start_server()
         self._add_replicas()
         return f"{NODE} was removed from the cluster, and has joined it again"
 
@@ -418,7 +426,7 @@ class Publisher:
 
     def __init__(self, system: RabbitMQ, host: str) -> None:
         gc.collect()
-        with within(system.client_timeout_s):
+        with time_limit(system.client_timeout_s):
             self.channel = system.channel(host)
             self.channel.confirm_delivery()
 
@@ -426,7 +434,9 @@ class Publisher:
 class QueueClient(Client):
     def __init__(self, system: RabbitMQ) -> None:
         self._system = system
-        self._link = Link(lambda host: Publisher(system, host), proxies() or NEAREST)
+        self._link = Reconnector(
+            lambda host: Publisher(system, host), proxies() or MEMBERS_LOCAL_FIRST
+        )
         self._persistent = pika.BasicProperties(delivery_mode=2)
 
     def write(self, number: int) -> None:
@@ -434,7 +444,7 @@ class QueueClient(Client):
         is confirmed even if it finds no queue."""
         if not HAS_QUEUE:
             raise Refused("there is no queue yet")
-        with self._link as publisher, within(self._system.client_timeout_s):
+        with self._link as publisher, time_limit(self._system.client_timeout_s):
             publisher.channel.basic_publish(
                 "", QUEUE, str(number), self._persistent, mandatory=True
             )
@@ -443,7 +453,7 @@ class QueueClient(Client):
         """All readers move messages to one file. It is whole once the queue holds none, not even
         one that another reader has yet to acknowledge."""
         path = SHARED_DIR / "consumed"
-        with within(15), path.open("a", buffering=1) as consumed:
+        with time_limit(15), path.open("a", buffering=1) as consumed:
             channel = self._system.channel(NODE)
             for delivery, _, body in channel.consume(QUEUE, inactivity_timeout=0.03):
                 if delivery:

@@ -19,33 +19,33 @@ from ringleader.formats.redis import (
     WITHOUT_SENTINEL,
     Directive,
     directives,
-    kept_directives,
+    filter_directives,
     value_of,
 )
 from ringleader.membership import (
+    activate_spare,
     become_spare,
-    began_as,
-    begin_as,
-    end_spare,
+    register_as,
+    registered_as,
     require_spare,
     spare_option,
 )
-from ringleader.network import listens
+from ringleader.network import is_listening
 from ringleader.node import (
-    ALONE,
     IP,
+    IS_EXTERNAL_CLIENT,
+    IS_SINGLE_NODE,
     KIND,
     MEMBERS,
     NODE,
     NODE_DIR,
     NODES,
-    OUTSIDE,
     PEERS,
     RUN_DIR,
-    SHORT,
     SPARE,
+    USE_SHORT_TIMEOUTS,
     WAS_READY,
-    Mark,
+    Marker,
     address_of,
     write_lines,
 )
@@ -53,7 +53,7 @@ from ringleader.process import Process
 from ringleader.proxy import Proxy, proxies
 from ringleader.server import Server, run_manager
 from ringleader.settings import seconds
-from ringleader.shared.redis import PORT, REFUSAL, USER, RedisServers, first_id, redis
+from ringleader.shared.redis import CONFIG_ERROR, PORT, USER, RedisBase, initial_id, redis
 
 SENTINEL_PORT = 26379
 SENTINEL_SETTINGS = ("quorum", "down-after-milliseconds", "failover-timeout", "parallel-syncs")
@@ -61,11 +61,11 @@ SHORT_SETTINGS = {"down-after-milliseconds": 1000, "failover-timeout": 2000}
 SHORT_TILT_MS = 1000
 ELECTION_S = 10  # Sentinel gives up an election after this
 
-SENTINEL_STARTED = Mark("sentinel-started", RUN_DIR)
+SENTINEL_STARTED = Marker("sentinel-started", RUN_DIR)
 
 
-def has_sentinel(node: str) -> Mark:
-    return Mark(f"has-sentinel-{node}")
+def has_sentinel(node: str) -> Marker:
+    return Marker(f"has-sentinel-{node}")
 
 
 def sentinel_nodes() -> list[str]:
@@ -76,32 +76,32 @@ def sentinel_nodes() -> list[str]:
 def with_first_master(files: Sequence[ConfigFile]) -> list[Directive]:
     """Returns the layers of a sentinel.conf as one, with `sentinel monitor` first, and nothing
     about other masters."""
-    lines = [line for file in files for line in kept_directives(file)]
+    lines = [line for file in files for line in filter_directives(file)]
     monitors = [line for line in lines if line.name == "sentinel monitor"]
-    file = next((one for one in files if {*monitors} & {*kept_directives(one)}), files[0])
+    file = next((item for item in files if {*monitors} & {*filter_directives(item)}), files[0])
     if not monitors or any(len(line.words) != 4 for line in monitors):
         raise file.error("expected a line `sentinel monitor NAME HOST PORT QUORUM`")
-    file.replace("sentinel monitor", Reason.PEERS)
+    file.mark_replaced("sentinel monitor", Reason.PEERS)
 
     others = {line.words[0] for line in monitors} - {monitors[0].words[0]}
     for name in sorted(others):
-        file.leave_out(f"sentinel monitor {name}", Reason.PEERS)
+        file.mark_dropped(f"sentinel monitor {name}", Reason.PEERS)
 
-    def stays(line: Directive) -> bool:
+    def is_retained(line: Directive) -> bool:
         is_of_other = line.name.startswith("sentinel ") and line.words[0] in others
         return line not in monitors and not is_of_other
 
     last = next(line for line in reversed(monitors) if line.words[0] not in others)
-    return [last, *filter(stays, lines)]
+    return [last, *filter(is_retained, lines)]
 
 
-def has_begun(process: Process, port: int) -> bool:
+def wait_for_listener(process: Process, port: int) -> bool:
     """Waits until a server listens, or has exited."""
-    wait_until(lambda: process.poll() is not None or listens(NODE, port), every_s=0.03)
+    wait_until(lambda: process.poll() is not None or is_listening(NODE, port), every_s=0.03)
     return process.returncode is None
 
 
-class Redis(RedisServers):
+class Redis(RedisBase):
     """Each member runs a Redis and a Sentinel, and a monitor only a Sentinel. The first member
     begins as the master. A Redis that exits is started again, as by Debian's unit. A proxy runs
     HAProxy, which looks for `role:master`. A store of one node is a Redis alone.
@@ -135,7 +135,7 @@ class Redis(RedisServers):
     manager_pattern = "[sentinel]"
     detector = "Sentinel"
     detector_timeout = "down-after-milliseconds"
-    reported = (*RedisServers.reported, "replica-priority")
+    reported = (*RedisBase.reported, "replica-priority")
     proxy = Proxy(
         PORT,
         check=[
@@ -147,8 +147,8 @@ class Redis(RedisServers):
         sentinel_port=SENTINEL_PORT,
     )
     cost = Cost(millicores=60, memory_mib=80, disk_mib=1)
-    remedies = replace(
-        RedisServers.remedies,
+    advice = replace(
+        RedisBase.advice,
         downtime="for a quicker failover, see `down-after-milliseconds`",
         app_blocked="Set timeouts for connecting and for each answer, also for the Sentinels.",
         app_old_primary="Ask the Sentinels for the master after each failure, also after READONLY.",
@@ -165,7 +165,7 @@ class Redis(RedisServers):
 
     def __init__(self, words: Sequence[str] = ()) -> None:
         super().__init__(words)
-        if value_of(self.theirs, "cluster-enabled").lower() == "yes":
+        if value_of(self.user_config, "cluster-enabled").lower() == "yes":
             system = f"{self.product.lower()}-cluster"
             raise UsageError(f"a file with `cluster-enabled yes` is for the system {system}")
 
@@ -175,18 +175,20 @@ class Redis(RedisServers):
 
         proxy_configs = self.user_proxy.configs if self.user_proxy else []
         names = [lines[0].words[0] for lines in self.sentinel_files]
-        names += [one.master_name() for one in proxy_configs]
+        names += [item.master_name() for item in proxy_configs]
         name = next(filter(None, names), "mymaster")
-        own_files = self.config.files(SENTINEL_FILE)
-        ours = [Directive("sentinel monitor", f"{name} - - ''")]
-        monitor, *self.their_sentinel = with_first_master(own_files) if own_files else ours
+        local_files = self.config.files(SENTINEL_FILE)
+        default_lines = [Directive("sentinel monitor", f"{name} - - ''")]
+        monitor, *self.user_sentinel_config = (
+            with_first_master(local_files) if local_files else default_lines
+        )
         self.master_name = monitor.words[0]
         self.quorum = self.overrides.pop("quorum", monitor.words[-1])
         self.sentinel_overrides = {
             name: self.overrides.pop(name) for name in SENTINEL_SETTINGS if name in self.overrides
         }
         wants_sentinel = self.sentinel and self.config.member().kind != WITHOUT_SENTINEL
-        self.runs_sentinel = not ALONE and (wants_sentinel or NODE not in MEMBERS)
+        self.runs_sentinel = not IS_SINGLE_NODE and (wants_sentinel or NODE not in MEMBERS)
         self._voters_differ = MEMBERS != NODES
         self._sentinel_checked_s = time.monotonic()
         self._sentinel_waited_s = 0
@@ -197,31 +199,31 @@ class Redis(RedisServers):
     def _ports_without_login(self) -> set[int]:
         """Returns those of the servers that have no file of the user's, and so no password."""
         has_file = {
-            PORT: self.config.layers(SERVER_FILE) or self.is_restricted and self.theirs,
+            PORT: self.config.layers(SERVER_FILE) or self.is_restricted and self.user_config,
             SENTINEL_PORT: self.sentinel_files,
         }
         return {port for port in has_file if not has_file[port]}
 
     def _complete_login(self) -> None:
         """If only one of the two files is the user's, makes ours fit its passwords."""
-        password = value_of(self.their_sentinel, "sentinel auth-pass")
-        user = value_of(self.their_sentinel, "sentinel auth-user")
+        password = value_of(self.user_sentinel_config, "sentinel auth-pass")
+        user = value_of(self.user_sentinel_config, "sentinel auth-user")
         if not self.config.files(SERVER_FILE) and password:
-            self.theirs = directives(
+            self.user_config = directives(
                 {"requirepass": f"'{password}'", "masterauth": f"'{password}'"}
             )
             if user not in ("", "default"):
-                self.theirs.append(Directive("user", f"{user} on '>{password}' ~* &* +@all"))
+                self.user_config.append(Directive("user", f"{user} on '>{password}' ~* &* +@all"))
 
         if not self.config.files(SENTINEL_FILE) and self.is_restricted:
-            self.their_sentinel = self._for_master({"auth-user": USER, "auth-pass": "-"})
+            self.user_sentinel_config = self._for_master({"auth-user": USER, "auth-pass": "-"})
 
     def failover_s(self) -> float:
-        if self.in_force and not self.runs_sentinel and not ALONE:
+        if self.effective_settings and not self.runs_sentinel and not IS_SINGLE_NODE:
             return 0  # this node has no part in it
 
-        given = value_of(self.sentinel_lines(), "sentinel down-after-milliseconds")
-        down_after = self.in_force.get("down-after-milliseconds") or given or 30_000
+        configured = value_of(self.sentinel_lines(), "sentinel down-after-milliseconds")
+        down_after = self.effective_settings.get("down-after-milliseconds") or configured or 30_000
         return 1.1 * seconds(down_after, unit_s=0.001) + 1.8
 
     def retry_s(self) -> float:
@@ -230,7 +232,7 @@ class Redis(RedisServers):
         return 2 * seconds(timeout, unit_s=0.001)
 
     def cluster_variables(self) -> Mapping[str, str]:
-        password = value_of(self.their_sentinel, "requirepass")
+        password = value_of(self.user_sentinel_config, "requirepass")
         return {
             "REDIS_SENTINELS": f"{{hosts:{SENTINEL_PORT}}}",
             "REDIS_SENTINEL_MASTER": self.master_name,
@@ -249,19 +251,19 @@ class Redis(RedisServers):
     def sentinel_lines(self) -> list[Directive]:
         """Returns sentinel.conf, without what ties it to the nodes."""
         return [
-            *self._for_master(SHORT_SETTINGS if SHORT else {}),
-            *self.their_sentinel,
+            *self._for_master(SHORT_SETTINGS if USE_SHORT_TIMEOUTS else {}),
+            *self.user_sentinel_config,
             *self._for_master(self.sentinel_overrides),
         ]
 
     def _sentinels_by_id(self) -> dict[str, str]:
         """Of several Sentinels with one ID, each Sentinel can know only one: this node, if any."""
         nodes = reversed(sentinel_nodes())
-        return {first_id(self.config.identity_owner(SENTINEL_ID, node)): node for node in nodes}
+        return {initial_id(self.config.identity_owner(SENTINEL_ID, node)): node for node in nodes}
 
-    def _acquaintances(self) -> Iterator[str]:
+    def _known_peer_lines(self) -> Iterator[str]:
         """Sentinel would find the others by itself, but that takes up to ten seconds."""
-        for node in began_as("member")[1:]:
+        for node in registered_as("member")[1:]:
             yield f"sentinel known-replica {self.master_name} {address_of(node)} {PORT}"
 
         for identity, node in self._sentinels_by_id().items():
@@ -276,7 +278,7 @@ class Redis(RedisServers):
         quorum = self.quorum or len(sentinel_nodes()) // 2 + 1
         sentinel = [
             f"sentinel monitor {self.master_name} {master} {PORT} {quorum}",
-            *(self._acquaintances() if knows_others else ()),
+            *(self._known_peer_lines() if knows_others else ()),
             *self.sentinel_lines(),
             *self.listening_lines(SENTINEL_PORT),
         ]
@@ -284,18 +286,18 @@ class Redis(RedisServers):
 
     def _prepare_files(self) -> None:
         """Once they exist, the two files remember who the master is."""
-        first = address_of(began_as("member")[0])
+        first = address_of(registered_as("member")[0])
         if WAS_READY and self.files != "keep":
             self._write_files(next(self.masters(), first) if self.files == "ask" else first)
         elif not (NODE_DIR / "sentinel.conf").exists():
             self._write_files(first, knows_others=True)
             if first != IP:  # a replica that comes too early loses a second
-                wait_until(lambda: listens(first, PORT), timeout_s=3, every_s=0.03)
+                wait_until(lambda: is_listening(first, PORT), timeout_s=3, every_s=0.03)
 
     # ---- starting ----
 
     def check_options(self) -> None:
-        if ALONE and (self.quorum or self.sentinel_overrides):
+        if IS_SINGLE_NODE and (self.quorum or self.sentinel_overrides):
             raise UsageError("a store of one node has no Sentinel: add --store-nodes 3")
         if self.quorum.isdecimal() and int(self.quorum) > len(NODES):
             raise UsageError(
@@ -304,25 +306,31 @@ class Redis(RedisServers):
         if NODE in MEMBERS[1:]:
             self.check_replica_login()
 
-        can_log_in = value_of(self.their_sentinel, "sentinel auth-pass")
-        if value_of(self.theirs, "requirepass") and not can_log_in:
+        can_log_in = value_of(self.user_sentinel_config, "sentinel auth-pass")
+        if value_of(self.user_config, "requirepass") and not can_log_in:
             raise UsageError("Redis has requirepass, but Sentinel has no auth-pass to log in with")
 
     def start(self) -> int:
         os.chdir(NODE_DIR)
         if self.runs_sentinel and not (SPARE if WAS_READY else self.spare):
             has_sentinel(NODE).set()
-        begin_as("spare" if self.spare else KIND)
-        if not ALONE and not sentinel_nodes():
+        register_as("spare" if self.spare else KIND)
+        if not IS_SINGLE_NODE and not sentinel_nodes():
             raise UsageError("no node runs a Sentinel: add monitors, as in --set kinds=D=monitor")
         self._prepare_files()
 
         if NODE not in MEMBERS:
-            return Server(self._sentinel_command(), refusal=REFUSAL, on_start=self._tune).run()
+            return Server(
+                self._sentinel_command(), config_error=CONFIG_ERROR, on_start=self._tune
+            ).run()
         self.check_directives()
         command = [self.program, "redis.conf"]
         return Server(
-            command, "always", refusal=REFUSAL, on_start=self._add_sentinel, on_line=self.watch_log
+            command,
+            "always",
+            config_error=CONFIG_ERROR,
+            on_start=self._add_sentinel,
+            on_line=self.watch_log,
         ).run()
 
     def _sentinel_command(self) -> list[str]:
@@ -332,7 +340,7 @@ class Redis(RedisServers):
         return [self.program, "sentinel.conf", "--sentinel", *log_file]
 
     def _add_sentinel(self, server: Process) -> None:
-        if not has_begun(server, PORT) or not self.runs_sentinel or SENTINEL_STARTED:
+        if not wait_for_listener(server, PORT) or not self.runs_sentinel or SENTINEL_STARTED:
             return
 
         SENTINEL_STARTED.set()
@@ -344,13 +352,13 @@ class Redis(RedisServers):
         if sentinel.returncode and not WAS_READY:
             server.kill()
             server.wait()
-            match = re.search(REFUSAL, errors.read_text(errors="replace"))
+            match = re.search(CONFIG_ERROR, errors.read_text(errors="replace"))
             raise UsageError(": ".join(filter(None, match.groups())) if match else "Sentinel exits")
 
     def _tune(self, sentinel: Process) -> None:
         """A Sentinel that was paused does nothing for 30 s. Redis 6 cannot change that."""
-        if has_begun(sentinel, SENTINEL_PORT) and SHORT:
-            attempt(self.tell_sentinel, NODE, "DEBUG", "tilt-period", SHORT_TILT_MS)
+        if wait_for_listener(sentinel, SENTINEL_PORT) and USE_SHORT_TIMEOUTS:
+            attempt(self.sentinel_request, NODE, "DEBUG", "tilt-period", SHORT_TILT_MS)
 
     def restart_manager(self) -> int:
         if not self.runs_sentinel:
@@ -363,32 +371,34 @@ class Redis(RedisServers):
 
     # ---- watching ----
 
-    def tell_sentinel(self, node: str, *words: object) -> object:
-        return self.order(node, SENTINEL_PORT).execute_command("SENTINEL", *words)
+    def sentinel_request(self, node: str, *words: object) -> object:
+        return self.admin_connection(node, SENTINEL_PORT).execute_command("SENTINEL", *words)
 
     def named_master(self, node: str) -> str:
         """Returns the address of the master according to this node's Sentinel."""
         # In redis-py 6.4, sentinel_master() and sentinel_sentinels() raise TypeError.
-        answer = self.ask(node, SENTINEL_PORT).execute_command("SENTINEL MASTER", self.master_name)
-        return str(answer["ip"])
+        reply = self.connection(node, SENTINEL_PORT).execute_command(
+            "SENTINEL MASTER", self.master_name
+        )
+        return str(reply["ip"])
 
     def masters(self) -> Iterator[str]:
         """Yields the master according to each Sentinel that answers."""
         return filter(None, (attempt(self.named_master, node) for node in sentinel_nodes()))
 
     def can_fail_over(self) -> bool:
-        replicas = len(began_as("member")) - 1
+        replicas = len(registered_as("member")) - 1
         if not self.runs_sentinel:
             return True
 
-        sentinel = self.ask(port=SENTINEL_PORT)
+        sentinel = self.connection(port=SENTINEL_PORT)
         known = sentinel.sentinel_slaves(self.master_name)
         known += sentinel.execute_command("SENTINEL SENTINELS", self.master_name)
-        info = self.ask(self.named_master(NODE)).info("replication")
-        states = [one["state"] for one in info.values() if isinstance(one, dict)]
+        info = self.connection(self.named_master(NODE)).info("replication")
+        states = [item["state"] for item in info.values() if isinstance(item, dict)]
         return (
             len(known) >= replicas + len(self._sentinels_by_id()) - 1
-            and all(one["flags"] in ("slave", "sentinel") for one in known)
+            and all(item["flags"] in ("slave", "sentinel") for item in known)
             and states.count("online") == replicas
         )
 
@@ -399,13 +409,13 @@ class Redis(RedisServers):
         return voters if self._voters_differ else []
 
     def _server_role(self) -> Role:
-        kind, master, *details = self.ask().execute_command("ROLE")
+        kind, master, *details = self.connection().execute_command("ROLE")
         if kind == "master":
             return Role(self.master_role(), voters=self._voters())
         name = "follower" if "connected" in details else self.replica_role()
         return Role(name, leader=master, voters=self._voters())
 
-    def _own_role(self) -> Role:
+    def _local_role(self) -> Role:
         if NODE not in MEMBERS:
             return Role("monitor", leader=self.named_master(NODE), voters=self._voters())
         try:
@@ -415,17 +425,17 @@ class Redis(RedisServers):
 
     def _sentinel_has_work(self, followed: str | None) -> bool:
         """Tells whether a failover is due and possible, or this replica has missed one."""
-        sentinel = self.ask(port=SENTINEL_PORT, timeout_s=0.3)
+        sentinel = self.connection(port=SENTINEL_PORT, timeout_s=0.3)
         master = sentinel.execute_command("SENTINEL MASTER", self.master_name)
         if not master["is_odown"]:
             return bool(master["ip"] != followed and not master["is_sdown"])
 
         sentinel.execute_command("SENTINEL", "CKQUORUM", self.master_name)  # or it raises
         replicas = sentinel.sentinel_slaves(self.master_name)
-        return any(one["slave-priority"] and not one["is_sdown"] for one in replicas)
+        return any(item["slave-priority"] and not item["is_sdown"] for item in replicas)
 
     def role(self) -> Role:
-        role, now_s = self._own_role(), time.monotonic()
+        role, now_s = self._local_role(), time.monotonic()
         if now_s > self._sentinel_checked_s + 1:
             self._sentinel_checked_s = now_s
             may_wait = self.runs_sentinel and bool(role.leader)
@@ -441,24 +451,24 @@ class Redis(RedisServers):
     def read_settings(self) -> Mapping[str, object]:
         settings = {}
         if self.runs_sentinel:
-            sentinel = self.order(port=SENTINEL_PORT)
+            sentinel = self.admin_connection(port=SENTINEL_PORT)
             master = sentinel.execute_command("SENTINEL MASTER", self.master_name)
             settings = {"master": master["name"]} | {key: master[key] for key in SENTINEL_SETTINGS}
         return {**settings, **(super().read_settings() if NODE in MEMBERS else {})}
 
-    def given_settings(self) -> Mapping[str, object]:
-        tilt = {"tilt-period": SHORT_TILT_MS} if SHORT and self.runs_sentinel else {}
-        return {**(super().given_settings() if NODE in MEMBERS else {}), **tilt}
+    def configured_settings(self) -> Mapping[str, object]:
+        tilt = {"tilt-period": SHORT_TILT_MS} if USE_SHORT_TIMEOUTS and self.runs_sentinel else {}
+        return {**(super().configured_settings() if NODE in MEMBERS else {}), **tilt}
 
     def client(self) -> Client:
-        return PrimaryClient(self.connect, NODES) if ALONE else SentinelClient(self)
+        return PrimaryClient(self.connect, NODES) if IS_SINGLE_NODE else SentinelClient(self)
 
     # ---- actions ----
 
-    def fail_over(self, *manner: str) -> str:
+    def fail_over(self, *options: str) -> str:
         for node in sentinel_nodes():
             if attempt(self.named_master, node) == IP:
-                self.tell_sentinel(node, "FAILOVER", self.master_name, *manner)
+                self.sentinel_request(node, "FAILOVER", self.master_name, *options)
                 return f"the Sentinel on {node} has begun a failover"
         raise Refused(f"no Sentinel names {NODE} as the master")
 
@@ -470,13 +480,13 @@ class Redis(RedisServers):
     @action
     def promote(self) -> str:
         """REPLICAOF NO ONE"""
-        self.order().execute_command("REPLICAOF", "NO", "ONE")
+        self.admin_connection().execute_command("REPLICAOF", "NO", "ONE")
         return f"{NODE} is a master"
 
     @action
     def follow(self, target: str) -> str:
         """REPLICAOF TARGET"""
-        self.order().execute_command("REPLICAOF", address_of(target), PORT)
+        self.admin_connection().execute_command("REPLICAOF", address_of(target), PORT)
         return f"{NODE} is a replica of {target}"
 
     @action
@@ -489,25 +499,29 @@ class Redis(RedisServers):
         self._write_files(master)
         if self.runs_sentinel:
             has_sentinel(NODE).set()
-        end_spare()
+        activate_spare()
         return f"{NODE} starts"
 
     @action
     def remove(self, target: str) -> str:
         """SENTINEL RESET on all others, so that they forget the target, which has to be down."""
-        if listens(target, PORT) or listens(target, SENTINEL_PORT):
+        if is_listening(target, PORT) or is_listening(target, SENTINEL_PORT):
             raise Refused(f"{target} still runs, and would be found again")
 
         has_sentinel(target).clear()
         nodes = sorted(sentinel_nodes())
-        done = [one for one in nodes if attempt(self.tell_sentinel, one, "RESET", self.master_name)]
+        done = [
+            item
+            for item in nodes
+            if attempt(self.sentinel_request, item, "RESET", self.master_name)
+        ]
         return f"these Sentinels were reset: {', '.join(done) or 'none'}"
 
     @action
     def leave(self) -> str:
         """Stops this node's servers and removes it. It is a spare then."""
         become_spare()
-        attempt(self.order(port=SENTINEL_PORT).shutdown)
+        attempt(self.admin_connection(port=SENTINEL_PORT).shutdown)
         SENTINEL_STARTED.clear()
         return self.remove(NODE)
 
@@ -521,7 +535,7 @@ class SentinelClient(PrimaryClient):
         super().__init__(system.connect, self._proxies or [system.master_name])
 
         # After a restart, the Sentinel on this node names the old master, so it is asked last.
-        nodes = PEERS if OUTSIDE else [*PEERS, NODE] if WAS_READY else [NODE, *PEERS]
+        nodes = PEERS if IS_EXTERNAL_CLIENT else [*PEERS, NODE] if WAS_READY else [NODE, *PEERS]
         self._sentinels = redis.Sentinel(
             [(node, SENTINEL_PORT) for node in nodes],
             sentinel_kwargs=system.driver_options(system.client_timeout_s),

@@ -7,22 +7,28 @@ from dataclasses import replace
 from ringleader import Client, Cost, Failed, Option, Refused, Role, UsageError, action
 from ringleader.client import Connection, PrimaryClient
 from ringleader.errors import attempt, wait_until
-from ringleader.formats.redis import SERVER_FILE, Directive, directives, kept_directives, value_of
-from ringleader.membership import began_as, begin_as, end_spare, spare_option, successor
+from ringleader.formats.redis import SERVER_FILE, Directive, directives, filter_directives, value_of
+from ringleader.membership import (
+    activate_spare,
+    choose_successor,
+    register_as,
+    registered_as,
+    spare_option,
+)
 from ringleader.node import (
-    HOME,
+    CLIENT_HOSTS,
     NODE,
     NODE_DIR,
     NODES,
-    SHORT,
     SPARE,
+    USE_SHORT_TIMEOUTS,
     address_of,
     node_at,
     write_lines,
 )
 from ringleader.server import Server
 from ringleader.settings import seconds
-from ringleader.shared.redis import PORT, REFUSAL, RedisServers, first_id
+from ringleader.shared.redis import CONFIG_ERROR, PORT, RedisBase, initial_id
 
 BUS_PORT = 16379
 SLOTS = 16384
@@ -45,15 +51,15 @@ class Entry:
 def voters(entries: Sequence[Entry]) -> list[str]:
     """A failover needs a majority of all masters, of which the shard's own has failed. If their
     number is odd, that is the same as a majority of the others."""
-    masters = [one for one in entries if one.has_slots]
+    masters = [item for item in entries if item.has_slots]
     if len(masters) % 2 and len(masters) > 1:
-        masters = [one for one in masters if not one.is_leader]
+        masters = [item for item in masters if not item.is_leader]
 
-    names = [one.node for one in masters if one.node]
+    names = [item.node for item in masters if item.node]
     return sorted(set(names)) if len(names) == len(masters) else []
 
 
-class RedisCluster(RedisServers):
+class RedisCluster(RedisBase):
     """A Redis Cluster, of which one shard is measured.
 
     The first three nodes are masters, and the others are replicas. A begins with all slots but one
@@ -83,11 +89,11 @@ class RedisCluster(RedisServers):
     has_durable_terms = False  # a node reports the epoch of the master that it knows
     ports = {PORT: "redis", BUS_PORT: "bus"}
     server_pattern = "[cluster]"
-    reported = ("cluster-node-timeout", "cluster-require-full-coverage", *RedisServers.reported)
+    reported = ("cluster-node-timeout", "cluster-require-full-coverage", *RedisBase.reported)
     cost = Cost(millicores=50, memory_mib=100, disk_mib=1)
-    remedies = replace(
-        RedisServers.remedies,
-        lost_writes=f"see `cluster-node-timeout`; {RedisServers.remedies.lost_writes}",
+    advice = replace(
+        RedisBase.advice,
+        lost_writes=f"see `cluster-node-timeout`; {RedisBase.advice.lost_writes}",
         downtime="for a quicker failover, see `cluster-node-timeout`",
         app_blocked="Set timeouts for connecting and for each answer.",
         app_silent_node="Use the driver's cluster client with the addresses of several nodes, and "
@@ -107,15 +113,15 @@ class RedisCluster(RedisServers):
     def __init__(self, words: Sequence[str] = ()) -> None:
         super().__init__(words)
         for file in self.config.all_files(SERVER_FILE):
-            if value_of(kept_directives(file), "cluster-enabled").lower() == "no":
+            if value_of(filter_directives(file), "cluster-enabled").lower() == "no":
                 raise file.error(
                     f"this is for no cluster, but for the system {self.product.lower()}"
                 )
-        self.list_defaults(["cluster-enabled"], (line.name for line in self.theirs))
+        self.list_defaults(["cluster-enabled"], (line.name for line in self.user_config))
 
     def failover_s(self) -> float:
-        given = value_of(self.server_lines(), "cluster-node-timeout")
-        timeout = self.in_force.get("cluster-node-timeout") or given or 15_000
+        configured = value_of(self.server_lines(), "cluster-node-timeout")
+        timeout = self.effective_settings.get("cluster-node-timeout") or configured or 15_000
         return 1.5 * seconds(timeout, unit_s=0.001) + 2
 
     def cluster_variables(self) -> Mapping[str, str]:
@@ -124,20 +130,23 @@ class RedisCluster(RedisServers):
     # ---- starting ----
 
     def server_lines(self) -> list[Directive]:
-        return directives({"cluster-node-timeout": 2000} if SHORT else {}) + super().server_lines()
+        return (
+            directives({"cluster-node-timeout": 2000} if USE_SHORT_TIMEOUTS else {})
+            + super().server_lines()
+        )
 
-    def _first_table(self, members: Sequence[str]) -> Iterator[str]:
+    def _initial_table(self, members: Sequence[str]) -> Iterator[str]:
         """Yields nodes.conf as `redis-cli --cluster create` would leave it, only sooner."""
         for i, node in enumerate(members):
             if i < self.shards:
                 slots = i - 1 if i else f"{self.shards - 1}-{SLOTS - 1}"
-                what = f"master - 0 0 {i + 1} connected {slots}"
+                state = f"master - 0 0 {i + 1} connected {slots}"
             else:
                 shard = i % self.shards if self.replicas == "spread" else 0
-                what = f"slave {first_id(members[shard])} 0 0 {shard + 1} connected"
+                state = f"slave {initial_id(members[shard])} 0 0 {shard + 1} connected"
 
-            who = f"{first_id(node)} {address_of(node)}:{PORT}@{BUS_PORT}"
-            yield f"{who} myself,{what}" if node == NODE else f"{who} {what}"
+            address = f"{initial_id(node)} {address_of(node)}:{PORT}@{BUS_PORT}"
+            yield f"{address} myself,{state}" if node == NODE else f"{address} {state}"
         yield f"vars currentEpoch {self.shards} lastVoteEpoch 0"
 
     def check_options(self) -> None:
@@ -146,15 +155,15 @@ class RedisCluster(RedisServers):
 
     def start(self) -> int:
         os.chdir(NODE_DIR)
-        begin_as("spare" if self.spare else "member")
-        members = began_as("member")
+        register_as("spare" if self.spare else "member")
+        members = registered_as("member")
         if not 1 <= self.shards <= len(members):
             raise UsageError(
                 f"invalid option shards={self.shards}: there are {len(members)} members"
             )
 
         if NODE in members and not (NODE_DIR / "nodes.conf").exists():
-            write_lines(NODE_DIR / "nodes.conf", self._first_table(members))
+            write_lines(NODE_DIR / "nodes.conf", self._initial_table(members))
 
         all_have_replicas = self.replicas == "spread" and len(members) >= 2 * self.shards
         keeps_default = all_have_replicas or self.config.files(SERVER_FILE)
@@ -167,33 +176,33 @@ class RedisCluster(RedisServers):
         write_lines(NODE_DIR / "redis.conf", lines)
         self.check_directives()
         command = [self.program, "redis.conf"]
-        return Server(command, "always", refusal=REFUSAL, on_line=self.watch_log).run()
+        return Server(command, "always", config_error=CONFIG_ERROR, on_line=self.watch_log).run()
 
     # ---- watching ----
 
     def cluster(self, *words: object, host: str = NODE) -> str:
         """Sends a subcommand of CLUSTER, and returns the answer as it comes."""
-        return str(self.ask(host).execute_command("CLUSTER", *words))
+        return str(self.connection(host).execute_command("CLUSTER", *words))
 
     def table(self, host: str = NODE) -> list[Entry]:
         """Returns the nodes that this host knows, itself first."""
         entries = [Entry(line, host) for line in self.cluster("NODES", host=host).splitlines()]
-        known = [one for one in entries if "handshake" not in one.flags]
-        return sorted(known, key=lambda one: "myself" not in one.flags)
+        known = [item for item in entries if "handshake" not in item.flags]
+        return sorted(known, key=lambda item: "myself" not in item.flags)
 
     def can_fail_over(self) -> bool:
-        is_linked = self.ask().info("replication").get("master_link_status") != "down"
+        is_linked = self.connection().info("replication").get("master_link_status") != "down"
         return is_linked and "cluster_state:ok" in self.cluster("INFO")
 
     def role(self) -> Role:
-        own, *others = entries = self.table()
-        master = next((one for one in entries if one.is_leader), None)
-        if own is master:
-            return Role(self.master_role(), own.epoch, voters=voters(entries))
+        myself, *others = entries = self.table()
+        master = next((item for item in entries if item.is_leader), None)
+        if myself is master:
+            return Role(self.master_role(), myself.epoch, voters=voters(entries))
 
-        if own.has_slots:
+        if myself.has_slots:
             name = "witness"
-        elif master and own.master_id == master.id:
+        elif master and myself.master_id == master.id:
             name = self.replica_role()
         else:
             name = "observer" if others else "removed"
@@ -201,12 +210,16 @@ class RedisCluster(RedisServers):
 
     def holds_data(self) -> bool:
         """Only a node that serves another shard does not. One that has lost its place should."""
-        own, *_ = entries = self.table()
-        shard = own.id, own.master_id
-        return not any(one.id in shard and one.has_slots and not one.is_leader for one in entries)
+        myself, *_ = entries = self.table()
+        shard = myself.id, myself.master_id
+        return not any(
+            item.id in shard and item.has_slots and not item.is_leader for item in entries
+        )
 
     def read_local(self) -> Iterable[int]:
-        self.order().execute_command("READONLY")  # or a replica would redirect to its master
+        self.admin_connection().execute_command(
+            "READONLY"
+        )  # or a replica would redirect to its master
         return super().read_local()
 
     def client(self) -> Client:
@@ -215,20 +228,22 @@ class RedisCluster(RedisServers):
     # ---- actions ----
 
     def _id_of(self, node: str) -> str:
-        for one in self.table():
-            if one.node == node:
-                return one.id
+        for item in self.table():
+            if item.node == node:
+                return item.id
         raise Refused(f"{NODE} does not know {node}")
 
     @action
     def resign(self, target: str | None = None) -> str:
         """CLUSTER FAILOVER on a replica of this master"""
-        own, *others = self.table()
-        if not own.has_slots:
+        myself, *others = self.table()
+        if not myself.has_slots:
             raise Refused(f"{NODE} is not the master of a shard")
 
-        able = [one.node for one in others if one.flags == ["slave"] and one.master_id == own.id]
-        replica = successor((node for node in NODES if node in able), target)
+        eligible = [
+            item.node for item in others if item.flags == ["slave"] and item.master_id == myself.id
+        ]
+        replica = choose_successor((node for node in NODES if node in eligible), target)
         self.cluster("FAILOVER", host=replica)
         return f"{replica} has begun a manual failover"
 
@@ -242,7 +257,7 @@ class RedisCluster(RedisServers):
     def join(self, target: str) -> str:
         """CLUSTER MEET and CLUSTER REPLICATE, so that this node becomes the target's replica"""
         if SPARE:
-            end_spare()
+            activate_spare()
         wait_until(self.table, timeout_s=30)
 
         self.cluster("MEET", address_of(target), PORT)
@@ -264,16 +279,16 @@ class RedisCluster(RedisServers):
 
 class SlotClient(PrimaryClient):
     def __init__(self, system: RedisCluster) -> None:
-        super().__init__(system.connect, HOME)
+        super().__init__(system.connect, CLIENT_HOSTS)
         self._system = system
 
     def connect_to_primary(self, host: str) -> Connection:
-        for one in self._system.table(host):
-            if one.is_leader and one.node:
-                return self.connect(one.node)
+        for item in self._system.table(host):
+            if item.is_leader and item.node:
+                return self.connect(item.node)
         raise Refused("no master serves the clients' slot")
 
-    def is_primary_here(self) -> bool:
+    def is_local_primary(self) -> bool:
         return self._system.table()[0].is_leader
 
     def read(self) -> Iterable[int]:

@@ -17,22 +17,32 @@ from ringleader.errors import attempt, wait_until
 from ringleader.formats.postgres import (
     HBA_FILE,
     SERVER_FILE,
+    filter_server_settings,
     is_installed,
     is_on,
-    kept_server_settings,
     libraries_in,
     program,
     psycopg2,
     write_settings,
 )
-from ringleader.formats.repmgr import MANAGER_FILE, kept_settings, with_parsed_conninfo
-from ringleader.membership import began_as, begin_as, successor
-from ringleader.node import KIND, MEMBERS, NODE, NODES, RUN_DIR, SHORT, WAS_READY, Mark, log
-from ringleader.process import Process, not_root, output
-from ringleader.programs import find_chosen
+from ringleader.formats.repmgr import MANAGER_FILE, filter_settings, with_parsed_conninfo
+from ringleader.membership import choose_successor, register_as, registered_as
+from ringleader.node import (
+    KIND,
+    MEMBERS,
+    NODE,
+    NODES,
+    RUN_DIR,
+    USE_SHORT_TIMEOUTS,
+    WAS_READY,
+    Marker,
+    log,
+)
+from ringleader.process import Process, run_program, unprivileged_prefix
+from ringleader.programs import find_selected
 from ringleader.proxy import Proxy, http_check
-from ringleader.server import WANTED, has_exited, run_manager, start_again
-from ringleader.settings import merged, picked, seconds, with_prefix
+from ringleader.server import START_REQUESTED, has_exited, run_manager, start_server
+from ringleader.settings import merge, pick, seconds, with_prefix
 from ringleader.shared.health_check import CHECK_PORT, serve_health_check
 from ringleader.shared.postgres import (
     APPLY_DELAY,
@@ -42,14 +52,14 @@ from ringleader.shared.postgres import (
     PostgresCluster,
     Session,
     create_login,
-    release_of,
     unprivileged,
+    version_parts,
 )
 from ringleader.systems import _remote_shell as remote_shell
 
 CONFIGURATION = RUN_DIR / "repmgr.conf"
-REPMGRD_WANTED = Mark("repmgrd-wanted", RUN_DIR)
-NO_AUTOSTART = Mark(f"no-autostart-{NODE}")
+REPMGRD_REQUESTED = Marker("repmgrd-wanted", RUN_DIR)
+NO_AUTOSTART = Marker(f"no-autostart-{NODE}")
 
 # The faults of `survey` that can leave an old primary behind, stopped or running.
 STOPPING_FAULTS = "kill", "shutdown", "crash", "server-crash", "full-disk", "clock-failover"
@@ -78,8 +88,10 @@ QUOTED_VALUE = re.compile(r' \(provided: .*|(?<=unable to interpret) ".*"')  # i
 
 def repmgr_program(name: str) -> Path:
     """It is built for one major version of PostgreSQL, and usually installed beside that."""
-    beside = program(name)
-    return find_chosen(name) or (beside if beside.exists() else Path(shutil.which(name) or beside))
+    sibling = program(name)
+    return find_selected(name) or (
+        sibling if sibling.exists() else Path(shutil.which(name) or sibling)
+    )
 
 
 def has_data() -> bool:
@@ -98,38 +110,38 @@ def repmgr_line(*words: str) -> str:
     return shlex.join(repmgr_command(*words))
 
 
-def conclude(status: int, said: str) -> None:
+def check_result(status: int, text: str) -> None:
     """Logs what repmgr has said. Its reason for a failure is in the first error."""
-    if said:
-        log(said.rstrip())
+    if text:
+        log(text.rstrip())
     if status != 0:
-        lines = said[max(said.find("ERROR"), 0) :].splitlines()
+        lines = text[max(text.find("ERROR"), 0) :].splitlines()
         raise Failed(QUOTED_VALUE.sub("", " ".join(lines[:2])) or "repmgr does not answer")
 
 
 def repmgr(*words: str) -> str:
     """Returns its standard output."""
-    command = [*not_root(), *repmgr_command(*words)]
+    command = [*unprivileged_prefix(), *repmgr_command(*words)]
     done = subprocess.run(command, capture_output=True, text=True, errors="replace", cwd="/")
-    conclude(done.returncode, done.stderr)
+    check_result(done.returncode, done.stderr)
     return done.stdout
 
 
-def settings_in_force() -> dict[str, str]:
+def dump_settings() -> dict[str, str]:
     """Returns all that repmgr knows, as it has understood this node's file."""
     return dict(line.partition("|")[::2] for line in repmgr("--dump-config").splitlines())
 
 
 def repmgrd_command() -> list[str]:
     flags = f"-f{CONFIGURATION}", "--daemonize=false", "--no-pid-file"
-    return [*not_root(), str(repmgr_program("repmgrd")), *flags]
+    return [*unprivileged_prefix(), str(repmgr_program("repmgrd")), *flags]
 
 
 def run_repmgrd() -> None:
     """As under Debian's init script, nothing starts it again by itself."""
     while True:
-        wait_until(lambda: REPMGRD_WANTED and Session(NODE))
-        REPMGRD_WANTED.clear()
+        wait_until(lambda: REPMGRD_REQUESTED and Session(NODE))
+        REPMGRD_REQUESTED.clear()
         subprocess.run(repmgrd_command())
 
 
@@ -183,8 +195,8 @@ class Repmgr(PostgresCluster):
         "rolling-restart": "maintenance-off",
     }
     cost = Cost(millicores=75, memory_mib=90, disk_mib=30)
-    remedies = replace(
-        PostgresCluster.remedies,
+    advice = replace(
+        PostgresCluster.advice,
         lost_writes="see `synchronous_standby_names` [synchronous_standby_names=]",
         split_brain="let `child_nodes_disconnect_command` stop a primary that has lost its "
         "standbys [child_nodes_disconnect_command=]",
@@ -197,17 +209,17 @@ class Repmgr(PostgresCluster):
         for name in self.parameter_overrides:
             del self.overrides[f"postgresql.{name}"]
 
-        managers = {files: kept_settings(files) for files in self.config.layers(MANAGER_FILE)}
+        managers = {files: filter_settings(files) for files in self.config.layers(MANAGER_FILE)}
         manager = managers.get(tuple(self.config.files(MANAGER_FILE)))
-        servers = self.config.parse(SERVER_FILE, kept_server_settings)
-        theirs = merged(*servers) if servers else PARAMETERS_WITHOUT_FILE
-        self.parameters = merged({"shared_buffers": "16MB"}, theirs, self.parameter_overrides)
+        servers = self.config.parse(SERVER_FILE, filter_server_settings)
+        user_config = merge(*servers) if servers else PARAMETERS_WITHOUT_FILE
+        self.parameters = merge({"shared_buffers": "16MB"}, user_config, self.parameter_overrides)
 
         # A node without a file must still use the database that has the records of the others.
         login = next(iter(managers.values()), {}).get("conninfo", {})
-        without_file = merged(WITHOUT_FILE, {"conninfo": picked(login, ("user", "dbname"))})
-        self.manager = merged(
-            SHORT_SETTINGS if SHORT else {},
+        without_file = merge(WITHOUT_FILE, {"conninfo": pick(login, ("user", "dbname"))})
+        self.manager = merge(
+            SHORT_SETTINGS if USE_SHORT_TIMEOUTS else {},
             without_file if manager is None else manager,
             with_parsed_conninfo(ConfigFile("invalid option", ""), self.overrides),
         )
@@ -225,7 +237,7 @@ class Repmgr(PostgresCluster):
         self.parameters["shared_preload_libraries"] = ",".join([*libraries, "repmgr"])
 
     def _repmgr_version(self) -> str:
-        return output(repmgr_program("repmgr"), "--version").strip()
+        return run_program(repmgr_program("repmgr"), "--version").strip()
 
     def version(self) -> str:
         return f"{super().version()}, {self._repmgr_version()}"
@@ -236,7 +248,7 @@ class Repmgr(PostgresCluster):
 
     def check_upgrade(self, old: str, new: str) -> None:
         super().check_upgrade(old, new)
-        before, after = (".".join(release_of("repmgr", version)[:2]) for version in (old, new))
+        before, after = (".".join(version_parts("repmgr", version)[:2]) for version in (old, new))
         if before != after:
             raise UsageError(
                 f"repmgr {before} to {after} is a major upgrade: it needs repmgrd stopped on all "
@@ -247,23 +259,23 @@ class Repmgr(PostgresCluster):
         if KIND == "witness":
             return 0
 
-        given = TIMEOUTS | self.manager
-        attempts, interval_s, monitor_s = (seconds(given[name]) for name in TIMEOUTS)
+        configured = TIMEOUTS | self.manager
+        attempts, interval_s, monitor_s = (seconds(configured[name]) for name in TIMEOUTS)
         connect_s = seconds(self.login.get("connect_timeout", 3))
         return attempts * max(interval_s, connect_s) + monitor_s + 5 * connect_s
 
     def records(self, node: str = NODE) -> Session:
         """Connects to the database that has repmgr's tables."""
-        return self.order(node, self.login["dbname"])
+        return self.admin_session(node, self.login["dbname"])
 
     # ---- starting ----
 
     def check_options(self) -> None:
         if not is_on(self.parameters.get("hot_standby", "on")):
             raise UsageError("repmgr needs hot_standby = on, to ask its standbys")
-        if bool(find_chosen("repmgr")) != bool(find_chosen("repmgrd")):
+        if bool(find_selected("repmgr")) != bool(find_selected("repmgrd")):
             raise UsageError("the programs must include both repmgr and repmgrd, or neither")
-        if find_chosen("postgres") and not is_installed("repmgr"):
+        if find_selected("postgres") and not is_installed("repmgr"):
             raise UsageError(f"repmgr's extension is not installed in {super().version()}")
 
     def _id_of(self, node: str) -> int:
@@ -275,7 +287,7 @@ class Repmgr(PostgresCluster):
     def _configure(self) -> None:
         stop = command_line("pg_ctl", "stop", "-D", DATA, "-m", "fast")
         wait = f"until {command_line('pg_isready', '-qh', NODE, '-Upostgres')}; do sleep 0.1; done"
-        start = f"touch {WANTED.path}; timeout 30 sh -c {shlex.quote(wait)}"
+        start = f"touch {START_REQUESTED.path}; timeout 30 sh -c {shlex.quote(wait)}"
         commands = {
             "promote_command": repmgr_line("standby", "promote"),
             "follow_command": repmgr_line("standby", "follow", "--upstream-node-id=%n"),
@@ -284,7 +296,7 @@ class Repmgr(PostgresCluster):
             "service_restart_command": f"{stop}; {start}",
             "pg_basebackup_options": "--no-sync",
         }
-        ties = {
+        node_settings = {
             "node_id": self._id_of(NODE),
             "node_name": self.config.identity_owner("node_name"),
             "conninfo": self._conninfo(NODE),
@@ -293,13 +305,13 @@ class Repmgr(PostgresCluster):
             "repmgr_bindir": repmgr_program("repmgr").parent,
             "ssh_options": "-q",
         }
-        write_settings(CONFIGURATION, merged(commands, self.manager, ties))
+        write_settings(CONFIGURATION, merge(commands, self.manager, node_settings))
 
-        if unknown := min(self.overrides.keys() - settings_in_force(), default=None):
+        if unknown := min(self.overrides.keys() - dump_settings(), default=None):
             raise UsageError(f"repmgr has no setting {unknown}: is it postgresql.{unknown}?")
 
-    def fill(self) -> None:
-        super().fill()
+    def initialize_database(self) -> None:
+        super().initialize_database()
         for role in {self.login["user"], self.manager.get("replication_user") or "postgres"}:
             create_login(role, self.login["dbname"])
 
@@ -323,23 +335,23 @@ class Repmgr(PostgresCluster):
 
     def _wait_for_turn(self) -> None:
         """The nodes join one after the other, and witnesses last."""
-        if turn := [*MEMBERS, *began_as("witness")].index(NODE):
+        if turn := [*MEMBERS, *registered_as("witness")].index(NODE):
             query = "select count(*) from repmgr.nodes"
             wait_until(lambda: self.records(MEMBERS[0]).value(query) == turn)
 
     def _register_if_new(self, server: Process) -> None:
         if WAS_READY:
             return
-        wait_until(lambda: server.poll() is not None or self.order())
+        wait_until(lambda: server.poll() is not None or self.admin_session())
         if server.returncode is None:
             self._register_with(MEMBERS[0])
-            REPMGRD_WANTED.set()
+            REPMGRD_REQUESTED.set()
 
     def start(self) -> int:
         self._configure()
-        begin_as(KIND)
+        register_as(KIND)
         if WAS_READY:
-            REPMGRD_WANTED.set()
+            REPMGRD_REQUESTED.set()
         else:
             self._wait_for_turn()
             self._create_from(MEMBERS[0])
@@ -355,14 +367,14 @@ class Repmgr(PostgresCluster):
         return server.run()
 
     def _start_postgres(self) -> None:
-        start_again()
-        if not wait_until(self.order, timeout_s=30):
+        start_server()
+        if not wait_until(self.admin_session, timeout_s=30):
             raise Failed("PostgreSQL accepts no connections")
 
     def _stop_postgres(self) -> None:
-        wait_until(lambda: has_exited() or self.order(), timeout_s=30)
+        wait_until(lambda: has_exited() or self.admin_session(), timeout_s=30)
         if not has_exited():
-            output(*unprivileged("pg_ctl"), "stop", "-D", DATA, "-m", "fast", cwd="/")
+            run_program(*unprivileged("pg_ctl"), "stop", "-D", DATA, "-m", "fast", cwd="/")
             wait_until(has_exited, timeout_s=5)
 
     def _repmgrd_pid(self) -> int:
@@ -370,9 +382,9 @@ class Repmgr(PostgresCluster):
         query = "select repmgr.get_repmgrd_pid() where repmgr.repmgrd_is_running()"
         return int(self.records().value(query) or 0)
 
-    def _want_repmgrd(self) -> None:
+    def _request_repmgrd(self) -> None:
         if not self._repmgrd_pid():
-            REPMGRD_WANTED.set()
+            REPMGRD_REQUESTED.set()
 
     def restart_server(self) -> None:
         if not NO_AUTOSTART and wait_until(has_exited, timeout_s=5):
@@ -399,17 +411,19 @@ class Repmgr(PostgresCluster):
 
     def is_complete(self) -> bool:
         query = "select count(distinct node_id) from repmgr.events where event = 'repmgrd_start'"
-        count = len(began_as("member", "witness"))
+        count = len(registered_as("member", "witness"))
         return MEMBERS[0] == NODE and self.records().value(query) == count
 
     def read_settings(self) -> Mapping[str, object]:
         return self.read_parameters("wal_log_hints", *self.parameter_overrides)
 
-    def given_settings(self) -> Mapping[str, object]:
+    def configured_settings(self) -> Mapping[str, object]:
         """A running repmgrd tells none."""
-        known = settings_in_force()
+        known = dump_settings()
         return {
-            **self.given_parameters(self.parameters, "wal_log_hints", *self.parameter_overrides),
+            **self.configured_parameters(
+                self.parameters, "wal_log_hints", *self.parameter_overrides
+            ),
             **{name: known[name] for name in (*REPORTED, *self.overrides) if name != "conninfo"},
             **{name: "set" for name in ["child_nodes_disconnect_command"] if known.get(name)},
             **{name: value for name, value in self.login.items() if name.endswith("_timeout")},
@@ -418,7 +432,9 @@ class Repmgr(PostgresCluster):
     def _roles_of_others(self) -> dict[str, Role]:
         """Returns those of the members that answer."""
         sessions = {node: attempt(self.connect, node) for node in MEMBERS if node != NODE}
-        return {node: role for node, one in sessions.items() if one and (role := attempt(one.role))}
+        return {
+            node: role for node, item in sessions.items() if item and (role := attempt(item.role))
+        }
 
     def _other_primary(self) -> str:
         """Of several, it is the one on the latest timeline."""
@@ -435,28 +451,28 @@ class Repmgr(PostgresCluster):
 
     def _is_superseded(self) -> bool:
         """Tells whether another primary has taken over from this stopped or running server."""
-        own = None if has_exited() else self.order().role()
-        if own and own.name != "leader":
+        local = None if has_exited() else self.admin_session().role()
+        if local and local.name != "leader":
             return False
 
         # Links that were just repaired may need a moment.
         wait_until(lambda: len(self._roles_of_others()) == len(MEMBERS) - 1, timeout_s=10)
         primaries = (role for role in self._roles_of_others().values() if role.name == "leader")
-        return any(not own or int(role.term or 0) > int(own.term or 0) for role in primaries)
+        return any(not local or int(role.term or 0) > int(local.term or 0) for role in primaries)
 
     # ---- actions ----
 
     @action
     def resign(self, target: str | None = None) -> str:
         """standby switchover --siblings-follow, on the target or the first standby"""
-        if KIND != "member" or not self.order().is_primary():
+        if KIND != "member" or not self.admin_session().is_primary():
             raise Refused(f"{NODE} is not the primary")
 
         roles = self._roles_of_others()
-        heir = successor((node for node in roles if roles[node].leader == NODE), target)
+        successor = choose_successor((node for node in roles if roles[node].leader == NODE), target)
         switchover = repmgr_line("standby", "switchover", "--siblings-follow")
-        conclude(*remote_shell.run_on(heir, f"{switchover} 2>&1"))
-        return f"{heir} is the primary"
+        check_result(*remote_shell.run_on(successor, f"{switchover} 2>&1"))
+        return f"{successor} is the primary"
 
     @action
     def promote(self) -> str:
@@ -485,7 +501,7 @@ class Repmgr(PostgresCluster):
         else:
             self._stop_postgres()
             repmgr("node", "rejoin", "-d", self._conninfo(primary), "--force-rewind")
-        self._want_repmgrd()
+        self._request_repmgrd()
         return f"{NODE} follows {primary}"
 
     @action
@@ -495,7 +511,7 @@ class Repmgr(PostgresCluster):
         if source == NODE:
             raise Refused(f"{NODE} cannot be a clone of itself")
 
-        REPMGRD_WANTED.clear()  # it would exit on a clone that is not registered yet
+        REPMGRD_REQUESTED.clear()  # it would exit on a clone that is not registered yet
         if pid := attempt(self._repmgrd_pid):
             os.kill(pid, signal.SIGTERM)
         self._stop_postgres()
@@ -504,7 +520,7 @@ class Repmgr(PostgresCluster):
         self._create_from(source)
         self._start_postgres()
         self._register_with(source)
-        self._want_repmgrd()
+        self._request_repmgrd()
         return f"{NODE} follows {source}"
 
     @action
@@ -519,7 +535,7 @@ class Repmgr(PostgresCluster):
         node has taken over, it only starts a stopped server.
 
         repmgrd never reintegrates a failed primary: see "repmgr node rejoin" in the manual."""
-        wait_until(lambda: has_exited() or self.order())
+        wait_until(lambda: has_exited() or self.admin_session())
         if not has_data():
             return f"{self.clone(wait_until(self._other_primary))} after `standby clone`"
 
@@ -536,11 +552,11 @@ class Repmgr(PostgresCluster):
     @action
     def start_repmgrd(self) -> str:
         """Starts repmgrd unless it runs. On a standby it exits if it starts before the primary."""
-        wait_until(lambda: self.order().role().name in ("leader", "follower"))
+        wait_until(lambda: self.admin_session().role().name in ("leader", "follower"))
         if wait_until(self._repmgrd_pid, timeout_s=5):
             return f"repmgrd runs on {NODE}, so nothing was done"
 
-        REPMGRD_WANTED.set()
+        REPMGRD_REQUESTED.set()
         return f"repmgrd had exited on {NODE}, and has been started"
 
     @action
@@ -554,6 +570,6 @@ class Repmgr(PostgresCluster):
     @action
     def maintenance_off(self) -> str:
         """service unpause"""
-        wait_until(self.order, timeout_s=30)
+        wait_until(self.admin_session, timeout_s=30)
         repmgr("service", "unpause")
         return "repmgrd is unpaused on all nodes"

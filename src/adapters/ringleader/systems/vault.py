@@ -12,12 +12,12 @@ from threading import Thread
 from typing import Any
 
 from ringleader import (
+    Advice,
     Client,
     Cost,
     Failed,
     Option,
     Refused,
-    Remedies,
     Role,
     System,
     UsageError,
@@ -25,30 +25,36 @@ from ringleader import (
 )
 from ringleader.client import PrimaryClient
 from ringleader.errors import attempt, wait_until
-from ringleader.formats.vault import NODE_ID, SERVER_FILE, kept_settings, layered, storage_of
-from ringleader.membership import become_spare, began_as, begin_as, end_spare, spare_option
-from ringleader.network import listens
+from ringleader.formats.vault import NODE_ID, SERVER_FILE, filter_settings, merge_layers, storage_of
+from ringleader.membership import (
+    activate_spare,
+    become_spare,
+    register_as,
+    registered_as,
+    spare_option,
+)
+from ringleader.network import is_listening
 from ringleader.node import (
     IP,
     KIND,
     MEMBERS,
-    NEAREST,
+    MEMBERS_LOCAL_FIRST,
     NODE,
     NODE_DIR,
     RUN_DIR,
     SHARED_DIR,
-    SHORT,
+    USE_SHORT_TIMEOUTS,
     WAS_READY,
     log,
     write_lines,
 )
-from ringleader.process import Process, output
+from ringleader.process import Process, run_program
 from ringleader.programs import find_folders
 from ringleader.proxy import Proxy, http_check, port_of, proxies
-from ringleader.server import RESTART_RULES, Server, start_again, stop_server
-from ringleader.settings import Tree, merged, picked, seconds, with_prefix, without_values
+from ringleader.server import RESTART_RULES, Server, start_server, stop_server
+from ringleader.settings import Tree, merge, pick, redact_values, seconds, with_prefix
 from ringleader.shared import etcd
-from ringleader.shared.http import HttpError, ask_http
+from ringleader.shared.http import HttpError, http_request
 
 PORT = 8200
 CLUSTER_PORT = 8201
@@ -82,7 +88,7 @@ SERVER_DURATIONS = {  # with the unit in which the server reports each, in secon
     "server.default_lease_ttl": 1,
     "server.default_max_request_duration": 1e-9,
 }
-REFUSAL = r"(?m)^([Ee]rror .*?)(?: from /run/vault.json)?(?::\s+(.*(?:\n\t.*)*))?$"
+CONFIG_ERROR = r"(?m)^([Ee]rror .*?)(?: from /run/vault.json)?(?::\s+(.*(?:\n\t.*)*))?$"
 
 
 def url_of(host: str, port: int = PORT) -> str:
@@ -96,7 +102,7 @@ class Api:
         self.host = host
         self._timeout_s = timeout_s
 
-    def ask(self, path: str, body: object = None, method: str = "") -> Any:
+    def request(self, path: str, body: object = None, method: str = "") -> Any:
         """A standby must not forward a request, so that it is known which node has answered."""
         headers = {
             "X-Vault-Token": (attempt(SECRETS.read_text) or "-").split()[-1],
@@ -104,17 +110,17 @@ class Api:
             "X-Vault-No-Request-Forwarding": "true",
         }
         port, path = port_of(self.host, PORT), f"/v1/{path}"
-        return ask_http(
+        return http_request(
             self.host, port, path, body, method=method, headers=headers, timeout_s=self._timeout_s
         )
 
     def health(self) -> Any:
         try:
-            return self.ask("sys/health")
+            return self.request("sys/health")
         except HttpError as error:  # only the active node answers with 200
-            if "sealed" not in error.answer:
+            if "sealed" not in error.reply:
                 raise
-            return error.answer
+            return error.reply
 
     def is_primary(self) -> bool:
         health = self.health()
@@ -125,47 +131,49 @@ class Api:
         return self.host if self.host in MEMBERS else None
 
     def put(self, number: int) -> None:
-        self.ask(f"writes/{number}", {"written": True})
+        self.request(f"writes/{number}", {"written": True})
 
     def has(self, number: int) -> bool:
         try:
-            return bool(self.ask(f"writes/{number}"))
+            return bool(self.request(f"writes/{number}"))
         except HttpError as error:
-            if error.status != 404 or error.answer != {"errors": []}:
+            if error.status != 404 or error.reply != {"errors": []}:
                 raise
             return False
 
     def numbers(self) -> Iterable[int]:
-        return map(int, Api(self.host, timeout_s=10).ask("writes/", method="LIST")["data"]["keys"])
+        return map(
+            int, Api(self.host, timeout_s=10).request("writes/", method="LIST")["data"]["keys"]
+        )
 
     def voters(self) -> list[str]:
-        servers = self.ask("sys/storage/raft/configuration")["data"]["config"]["servers"]
+        servers = self.request("sys/storage/raft/configuration")["data"]["config"]["servers"]
         return [server["node_id"] for server in servers if server["voter"]]
 
-    def _give_key(self) -> object:
+    def _submit_key(self) -> object:
         key = SECRETS.read_text().split()[0]
-        has_cluster = self.ask("sys/seal-status")["initialized"]
-        return has_cluster and Api(self.host, timeout_s=30).ask("sys/unseal", {"key": key})
+        has_cluster = self.request("sys/seal-status")["initialized"]
+        return has_cluster and Api(self.host, timeout_s=30).request("sys/unseal", {"key": key})
 
     def unseal(self, timeout_s: float = math.inf) -> None:
         """A new node must have found the cluster first, and stays sealed until it has joined. It
         must not get the key again meanwhile: it would be unsealed twice, and then not notice when
         it loses the leadership."""
-        has_key = wait_until(self._give_key, timeout_s, every_s=0.3)
+        has_key = wait_until(self._submit_key, timeout_s, every_s=0.3)
         if not has_key or not wait_until(lambda: not self.health()["sealed"], timeout_s):
             raise Failed(f"{self.host} is still sealed")
 
 
 def active() -> Api:
     """Returns the active node, to which a standby would forward an operator's request."""
-    for host in NEAREST:
+    for host in MEMBERS_LOCAL_FIRST:
         if attempt(Api(host).is_primary):
             return Api(host, timeout_s=60)
     raise Refused(f"{NODE} reaches no active node")
 
 
 def storage_servers() -> list[str]:
-    return began_as("witness") or began_as("member")
+    return registered_as("witness") or registered_as("member")
 
 
 def storage_command(storage: str) -> list[str]:
@@ -176,7 +184,7 @@ def storage_command(storage: str) -> list[str]:
     return [
         *("consul", "agent", "-data-dir=consul", f"-node={NODE}", f"-bind={IP}", "-client=0.0.0.0"),
         *("-hcl=disable_update_check = true", "-retry-interval=1s"),
-        *(["-hcl=performance { raft_multiplier = 1 }"] if SHORT else []),
+        *(["-hcl=performance { raft_multiplier = 1 }"] if USE_SHORT_TIMEOUTS else []),
         *(["-server", f"-bootstrap-expect={len(servers)}"] if NODE in servers else []),
         *(f"-retry-join={server}" for server in servers if server != NODE),
     ]
@@ -195,10 +203,10 @@ def keep_storage_running(storage: str) -> None:
         time.sleep(1)
 
 
-def storage_answers(storage: str) -> bool:
+def storage_responds(storage: str) -> bool:
     if storage == "consul":
-        return bool(ask_http(NODE, STORAGE_PORTS[storage], "/v1/status/leader") != '""')
-    return all(listens(node, STORAGE_PORTS[storage]) for node in storage_servers())
+        return bool(http_request(NODE, STORAGE_PORTS[storage], "/v1/status/leader") != '""')
+    return all(is_listening(node, STORAGE_PORTS[storage]) for node in storage_servers())
 
 
 def check_raft() -> None:
@@ -207,27 +215,27 @@ def check_raft() -> None:
         raise Failed("it has no vote in Raft")
 
     def applied() -> int:
-        return int(Api().ask("sys/leader").get("raft_applied_index", 0))
+        return int(Api().request("sys/leader").get("raft_applied_index", 0))
 
-    wanted = leader.ask("sys/leader")["raft_applied_index"]
-    if not wait_until(lambda: applied() >= wanted, timeout_s=2):
-        raise Failed(f"it has applied Raft index {applied()} of {wanted}")
+    required = leader.request("sys/leader")["raft_applied_index"]
+    if not wait_until(lambda: applied() >= required, timeout_s=2):
+        raise Failed(f"it has applied Raft index {applied()} of {required}")
 
 
 def check_consul() -> None:
     try:
-        health = ask_http(NODE, STORAGE_PORTS["consul"], "/v1/operator/autopilot/health")
+        health = http_request(NODE, STORAGE_PORTS["consul"], "/v1/operator/autopilot/health")
     except HttpError as error:
         if error.status != 429:  # some server is unhealthy, perhaps another
             raise
-        health = error.answer
-    if not any(one["Name"] == NODE and one["Healthy"] for one in health["Servers"] or ()):
+        health = error.reply
+    if not any(item["Name"] == NODE and item["Healthy"] for item in health["Servers"] or ()):
         raise Failed("autopilot does not report its Consul server as healthy")
 
 
 def check_etcd() -> None:
     """A member answers a linearizable read only once it has caught up."""
-    if not attempt(etcd.order, NODE, "kv/range", key="AA=="):
+    if not attempt(etcd.gateway_request, NODE, "kv/range", key="AA=="):
         raise Failed("its etcd member answers no read")
 
 
@@ -281,7 +289,7 @@ class Vault(System):
     driver = "Python's http.client"
     has_lookup = True
     cost = Cost(millicores=135, memory_mib=140, disk_mib=1)
-    remedies = Remedies(
+    advice = Advice(
         downtime="for a quicker failover, see `performance_multiplier`, or the storage's "
         "`session_ttl` or `lock_timeout`",
         app_blocked="Set a timeout for each request.",
@@ -301,7 +309,7 @@ class Vault(System):
 
     def __init__(self, words: Sequence[str] = ()) -> None:
         super().__init__(words)
-        self.theirs = layered(self.config.parse(SERVER_FILE, kept_settings))
+        self.user_config = merge_layers(self.config.parse(SERVER_FILE, filter_settings))
         layers = self.config.layers(SERVER_FILE)
         storages = {kind: files for files in layers if (kind := storage_of(files))}
         if len(storages) > 1:
@@ -312,22 +320,22 @@ class Vault(System):
         self.has_raft = self.storage == "raft"
         if not self.has_raft:
             self.title = f"Vault on {self.storage}"
-            if "storage" not in self.theirs:  # it has to share that of the others
-                shared = layered(map(kept_settings, storages[self.storage]))
-                self.theirs["storage"] = shared["storage"]
+            if "storage" not in self.user_config:  # it has to share that of the others
+                shared = merge_layers(map(filter_settings, storages[self.storage]))
+                self.user_config["storage"] = shared["storage"]
 
         used = ["vault"] if self.has_raft else ["vault", self.storage]
         for option, value in ("programs", self.programs), ("upgrade-to", self.upgrade_to):
             if value:
                 find_folders(option, value, used)
 
-        is_short = SHORT and self.has_raft
-        self.parameters = merged(
+        is_short = USE_SHORT_TIMEOUTS and self.has_raft
+        self.parameters = merge(
             SHORT_RAFT if is_short else {},
-            self.theirs.pop("storage", {}).get(self.storage, {}),
+            self.user_config.pop("storage", {}).get(self.storage, {}),
             {name: value for name, value in self.overrides.items() if "." not in name},
         )
-        self.autopilot = merged(
+        self.autopilot = merge(
             SHORT_AUTOPILOT if is_short else {}, with_prefix(self.overrides, "autopilot.")
         )
         self._unsealer = Thread()
@@ -339,13 +347,13 @@ class Vault(System):
             self.procedures = {**self.procedures, "wipe": "replace-etcd"}
 
     def version(self) -> str:
-        return "Vault " + output("vault", "version").split()[1].strip("v,")
+        return "Vault " + run_program("vault", "version").split()[1].strip("v,")
 
     def failover_s(self) -> float:
         if KIND == "witness":
             return 0
 
-        parameters = {**self.parameters, **self.in_force}
+        parameters = {**self.parameters, **self.effective_settings}
         if self.storage == "consul":
             # A session lasts up to twice its time; then comes a lock delay.
             return 2 * seconds(parameters.get("session_ttl", 15)) + 15
@@ -382,14 +390,14 @@ class Vault(System):
         }
         addresses = storage_addresses(self.storage, self.config.identity_owner(NODE_ID))
         listener = {"address": f"0.0.0.0:{PORT}", "tls_disable": True}
-        ours = {
+        managed = {
             "storage": {self.storage: parameters | addresses},
             "listener": {"tcp": with_prefix(self.overrides, "listener.") | listener},
             "api_addr": url_of(NODE),
             "cluster_addr": f"https://{NODE}:{CLUSTER_PORT}",
             "disable_mlock": True,
         }
-        settings = merged(self.theirs, with_prefix(self.overrides, "server."), ours)
+        settings = merge(self.user_config, with_prefix(self.overrides, "server."), managed)
         write_lines(CONFIGURATION, [json.dumps(settings)])
 
     def _unseal_again(self, _: Process) -> None:
@@ -400,52 +408,56 @@ class Vault(System):
     def start(self) -> int:
         os.chdir(NODE_DIR)
         os.environ["HOME"] = str(RUN_DIR)
-        begin_as("spare" if self.spare else KIND)
+        register_as("spare" if self.spare else KIND)
         if KIND == "witness":
             return Server(storage_command(self.storage), "always", stop_signal=signal.SIGINT).run()
 
         if not self.has_raft:
             if self.storage == "consul" or NODE in storage_servers():
                 Thread(target=keep_storage_running, args=[self.storage], daemon=True).start()
-            wait_until(lambda: WAS_READY or storage_answers(self.storage))
+            wait_until(lambda: WAS_READY or storage_responds(self.storage))
 
         self._write_configuration()
         command = ["vault", "server", self.server_pattern]
-        settings = merged(self.theirs, self.parameters)
+        settings = merge(self.user_config, self.parameters)
         return Server(
-            command, self.restart, refusal=REFUSAL, settings=settings, on_start=self._unseal_again
+            command,
+            self.restart,
+            config_error=CONFIG_ERROR,
+            settings=settings,
+            on_start=self._unseal_again,
         ).run()
 
     def after_start(self) -> None:
         """It ends when all nodes vote. Until then the cluster would not survive the loss of A."""
-        founders = began_as("member")
-        first = Api(founders[0], timeout_s=60)
+        initial_members = registered_as("member")
+        first = Api(initial_members[0], timeout_s=60)
         wait_until(first.health)
         try:
-            made = first.ask("sys/init", {"secret_shares": 1, "secret_threshold": 1})
+            created = first.request("sys/init", {"secret_shares": 1, "secret_threshold": 1})
         except HttpError as error:  # only now does Vault parse most parameters of Raft
-            raise Failed(without_values(str(error), self.parameters)) from None
+            raise Failed(redact_values(str(error), self.parameters)) from None
 
-        write_lines(SECRETS, [made["keys"][0], made["root_token"]])
+        write_lines(SECRETS, [created["keys"][0], created["root_token"]])
         first.unseal()
         wait_until(first.is_primary)
 
-        first.ask("auth/token/create", {"id": APPLICATION_TOKEN})
-        first.ask("sys/mounts/secret", {"type": "kv-v2"})
-        first.ask("sys/mounts/writes", {"type": "kv"})
+        first.request("auth/token/create", {"id": APPLICATION_TOKEN})
+        first.request("sys/mounts/secret", {"type": "kv-v2"})
+        first.request("sys/mounts/writes", {"type": "kv"})
         if self.autopilot:
-            first.ask("sys/storage/raft/autopilot/configuration", self.autopilot)
+            first.request("sys/storage/raft/autopilot/configuration", self.autopilot)
 
-        for peer in founders[1:]:
+        for peer in initial_members[1:]:
             Api(peer).unseal()
         if self.has_raft:
-            wait_until(lambda: len(first.voters()) == len(founders), every_s=0.3)
+            wait_until(lambda: len(first.voters()) == len(initial_members), every_s=0.3)
 
     # ---- watching ----
 
     def role(self) -> Role | None:
         if KIND == "witness":
-            return Role("witness") if listens(NODE, STORAGE_PORTS[self.storage]) else None
+            return Role("witness") if is_listening(NODE, STORAGE_PORTS[self.storage]) else None
 
         health = Api().health()
         if health.get("removed_from_cluster"):
@@ -455,7 +467,7 @@ class Vault(System):
         if not health["standby"]:
             return Role("leader")
 
-        address = (attempt(Api().ask, "sys/leader") or {}).get("leader_address")
+        address = (attempt(Api().request, "sys/leader") or {}).get("leader_address")
         named = (node for node in MEMBERS if node != NODE and url_of(node) == address)
         # A standby keeps naming a leader that it has lost. Older versions do not report that.
         if not health.get("ha_connection_healthy", True):
@@ -479,30 +491,32 @@ class Vault(System):
             return {}
 
         api = Api(timeout_s=5)
-        known = {"storage": api.ask("sys/seal-status")["storage_type"]}
-        if answer := attempt(api.ask, "sys/config/state/sanitized"):
-            known |= {f"server.{name}": value for name, value in answer["data"].items()}
-            known |= answer["data"]["storage"].get("raft", {})
-            for name, value in picked(known, SERVER_DURATIONS).items():
+        known = {"storage": api.request("sys/seal-status")["storage_type"]}
+        if reply := attempt(api.request, "sys/config/state/sanitized"):
+            known |= {f"server.{name}": value for name, value in reply["data"].items()}
+            known |= reply["data"]["storage"].get("raft", {})
+            for name, value in pick(known, SERVER_DURATIONS).items():
                 known[name] = f"{seconds(value, SERVER_DURATIONS[name]):.0f}s"
         if self.has_raft:
             leader = Api(active().host, timeout_s=5)
-            autopilot = leader.ask("sys/storage/raft/autopilot/configuration")["data"]
+            autopilot = leader.request("sys/storage/raft/autopilot/configuration")["data"]
             known |= {f"autopilot.{name}": value for name, value in autopilot.items()}
 
-        names = "storage", "autopilot.server_stabilization_time", *self.given_settings()
-        return picked(known, names)
+        names = "storage", "autopilot.server_stabilization_time", *self.configured_settings()
+        return pick(known, names)
 
-    def given_settings(self) -> Mapping[str, object]:
+    def configured_settings(self) -> Mapping[str, object]:
         if KIND == "witness":
             return {}
         autopilot = {f"autopilot.{name}": value for name, value in self.autopilot.items()}
-        given = picked(self.parameters, STORAGE_TIMEOUTS) | autopilot | self.overrides
-        durations = picked(given, SERVER_DURATIONS)
-        return given | {name: f"{seconds(value):.0f}s" for name, value in durations.items()}
+        configured = pick(self.parameters, STORAGE_TIMEOUTS) | autopilot | self.overrides
+        durations = pick(configured, SERVER_DURATIONS)
+        return configured | {name: f"{seconds(value):.0f}s" for name, value in durations.items()}
 
     def client(self) -> Client:
-        return PrimaryClient(lambda host: Api(host, self.client_timeout_s), proxies() or NEAREST)
+        return PrimaryClient(
+            lambda host: Api(host, self.client_timeout_s), proxies() or MEMBERS_LOCAL_FIRST
+        )
 
     # ---- actions ----
 
@@ -516,13 +530,13 @@ class Vault(System):
         api = Api(timeout_s=10)
         if not api.is_primary():
             raise Refused(f"{NODE} is not the active node")
-        api.ask("sys/step-down", method="POST")
+        api.request("sys/step-down", method="POST")
         return f"{NODE} steps down"
 
     @action
     def seal(self) -> str:
         """`operator seal`, which only the active node accepts"""
-        Api(timeout_s=30).ask("sys/seal", method="POST")
+        Api(timeout_s=30).request("sys/seal", method="POST")
         return f"{NODE} is sealed"
 
     @action
@@ -556,7 +570,7 @@ class Vault(System):
     @action
     def join(self) -> str:
         """Starts and unseals this spare, and waits until it votes."""
-        end_spare()
+        activate_spare()
         if self.unsealing == "manual":
             self.unseal()
 
@@ -576,7 +590,7 @@ class Vault(System):
     def remove(self, target: str) -> str:
         """`operator raft remove-peer`"""
         self._require_raft()
-        active().ask("sys/storage/raft/remove-peer", {"server_id": target})
+        active().request("sys/storage/raft/remove-peer", {"server_id": target})
         return f"{target} is removed"
 
     @action
@@ -598,19 +612,19 @@ class Vault(System):
     def recover(self) -> str:
         """Restarts this node with a peers.json of the members that it reaches."""
         self._require_raft()
-        nodes = [node for node in MEMBERS if node == NODE or listens(node, PORT)]
+        nodes = [node for node in MEMBERS if node == NODE or is_listening(node, PORT)]
         peers = [{"id": node, "address": f"{node}:{CLUSTER_PORT}"} for node in nodes]
 
         stop_server()
         write_lines(NODE_DIR / "raft/peers.json", [json.dumps(peers)])
-        start_again()
+        start_server()
         return f"{NODE} starts with the peers {' '.join(nodes)}"
 
     def _snapshot_command(self, *words: str) -> None:
         self._require_raft()
         variables = {"VAULT_ADDR": url_of(active().host), "VAULT_TOKEN": APPLICATION_TOKEN}
         variables |= {"PATH": os.environ["PATH"], "HOME": str(RUN_DIR)}
-        output("vault", "operator", "raft", "snapshot", *words, SNAPSHOT, env=variables)
+        run_program("vault", "operator", "raft", "snapshot", *words, SNAPSHOT, env=variables)
 
     @action
     def snapshot(self) -> str:

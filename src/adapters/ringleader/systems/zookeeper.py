@@ -11,20 +11,20 @@ from contextlib import closing
 from pathlib import Path
 from typing import Any
 
-from ringleader import Client, Cost, Failed, Library, Remedies, Role, System, UsageError, action
-from ringleader.errors import add_failure, attempt, wait_until
+from ringleader import Advice, Client, Cost, Failed, Library, Role, System, UsageError, action
+from ringleader.errors import attempt, register_failure, wait_until
 from ringleader.formats.zookeeper import (
     OBSERVER,
     SERVER_ID,
     ZOO_FILE,
+    filter_settings,
     is_for_observer,
-    kept_settings,
 )
-from ringleader.membership import begin_as, end_spare, require_spare, spare_option
-from ringleader.network import Link
+from ringleader.membership import activate_spare, register_as, require_spare, spare_option
+from ringleader.network import Reconnector
 from ringleader.node import (
-    ALONE,
-    HOME,
+    CLIENT_HOSTS,
+    IS_SINGLE_NODE,
     NODE,
     NODE_DIR,
     NODES,
@@ -32,14 +32,14 @@ from ringleader.node import (
     PEERS,
     RUN_DIR,
     SHARED_DIR,
-    SHORT,
+    USE_SHORT_TIMEOUTS,
     WAS_READY,
-    Mark,
+    Marker,
     write_lines,
 )
-from ringleader.process import require
+from ringleader.process import require_program
 from ringleader.server import Server
-from ringleader.settings import merged, picked, seconds
+from ringleader.settings import merge, pick, seconds
 
 kazoo = Library("kazoo.client", errors=("KazooException",))
 
@@ -77,7 +77,7 @@ LOG_CONFIGURATIONS = {
         f"log4j.appender.out.layout.ConversionPattern={LOG_PATTERN}",
     ),
 }
-REFUSAL = r"(?s:.*)(?:Caused by: |\n)(?:\w+[.$])+(\w+Exception: .*)"  # the innermost cause
+CONFIG_ERROR = r"(?s:.*)(?:Caused by: |\n)(?:\w+[.$])+(\w+Exception: .*)"  # the innermost cause
 
 DEFAULTS = {"tickTime": 2000, "initLimit": 10, "syncLimit": 5}  # without a file
 SERVER_TICK_MS = 3000
@@ -89,7 +89,7 @@ SHORT_SETTINGS = {
 }
 REPORTED = (*DEFAULTS, "minSessionTimeout", "maxSessionTimeout", "forceSync")
 
-MEMBERS_HAVE_CHANGED = Mark("members-have-changed")
+MEMBERS_HAVE_CHANGED = Marker("members-have-changed")
 
 
 def version_in(text: str) -> str:
@@ -116,14 +116,14 @@ def entry_path(node: str) -> Path:
     return SHARED_DIR / f"server-{node}"
 
 
-def ask(word: str, separator: str) -> dict[str, str]:
+def four_letter_word(word: str, separator: str) -> dict[str, str]:
     """Sends a four-letter word to this node's server."""
     with socket.create_connection(("127.0.0.1", CLIENT_PORT), timeout=2) as server:
         server.sendall(word.encode())
         return dict(line.strip().partition(separator)[::2] for line in server.makefile())
 
 
-def followed() -> str | None:
+def current_leader() -> str | None:
     """No status names the leader, but a follower has an established connection to it."""
     for line in Path("/proc/net/tcp").read_text().splitlines():
         remote, tcp_state = line.split()[2:4]
@@ -133,7 +133,7 @@ def followed() -> str | None:
 
 
 def voters() -> list[str]:
-    settings = ask("conf", "=") if MEMBERS_HAVE_CHANGED else {}
+    settings = four_letter_word("conf", "=") if MEMBERS_HAVE_CHANGED else {}
     entries = {node: settings.get(f"server.{i}", "") for i, node in enumerate(NODES, 1)}
     return [node for node in NODES if ":participant" in entries[node]]
 
@@ -141,8 +141,10 @@ def voters() -> list[str]:
 def new_session(hosts: Sequence[str]) -> Any:
     logging.disable()
     retry = {"max_tries": -1, "max_delay": 0.5}
-    session = kazoo.KazooClient(",".join(hosts), 3 if SHORT else 10, connection_retry=retry)
-    add_failure(session.handler.timeout_exception)
+    session = kazoo.KazooClient(
+        ",".join(hosts), 3 if USE_SHORT_TIMEOUTS else 10, connection_retry=retry
+    )
+    register_failure(session.handler.timeout_exception)
     return session
 
 
@@ -172,7 +174,7 @@ class Session:
 class ZnodeClient(Client):
     def __init__(self, timeout_s: float) -> None:
         self._timeout_s = timeout_s
-        self._link = Link(lambda host: Session(host, timeout_s), HOME)
+        self._link = Reconnector(lambda host: Session(host, timeout_s), CLIENT_HOSTS)
 
     def write(self, number: int) -> None:
         """The node forwards it, and does not say to which leader."""
@@ -229,7 +231,7 @@ class ZooKeeper(System):
     client_timeout_s = 2
     has_lookup = True
     cost = Cost(millicores=170, memory_mib=110, disk_mib=1)
-    remedies = Remedies(
+    advice = Advice(
         downtime="for a quicker failover, see `tickTime` and `syncLimit`",
         app_blocked="Give the client a shorter session timeout.",
         app_silent_node="Give the client all servers.",
@@ -239,21 +241,23 @@ class ZooKeeper(System):
 
     def __init__(self, words: Sequence[str] = ()) -> None:
         super().__init__(words)
-        theirs = merged(*self.config.parse(ZOO_FILE, kept_settings))
+        user_config = merge(*self.config.parse(ZOO_FILE, filter_settings))
         self.zoo_cfg: dict[str, object] = {
-            **({} if theirs else DEFAULTS),
-            **(SHORT_SETTINGS if SHORT and not ALONE else {}),
-            **theirs,
+            **({} if user_config else DEFAULTS),
+            **(SHORT_SETTINGS if USE_SHORT_TIMEOUTS and not IS_SINGLE_NODE else {}),
+            **user_config,
             **self.overrides,
         }
 
         # A file for all nodes may be that of an observer, which does not make them all observers.
         is_template = len(self.config.layers(ZOO_FILE)) == 1
-        own_files = [file for file in self.config.files(ZOO_FILE) if file.nodes or not is_template]
-        self.asks_to_observe = any(map(is_for_observer, own_files))
+        local_files = [
+            file for file in self.config.files(ZOO_FILE) if file.nodes or not is_template
+        ]
+        self.is_configured_as_observer = any(map(is_for_observer, local_files))
         member = self.config.member()
-        observes = member.kind == OBSERVER if member.names else self.asks_to_observe
-        if observes and not ALONE:
+        observes = member.kind == OBSERVER if member.names else self.is_configured_as_observer
+        if observes and not IS_SINGLE_NODE:
             self.zoo_cfg.setdefault("peerType", OBSERVER)
 
         self.observes = self.zoo_cfg.get("peerType") == OBSERVER
@@ -270,14 +274,14 @@ class ZooKeeper(System):
         raise Failed("ZooKeeper is missing")
 
     def version(self) -> str:
-        require("java")
+        require_program("java")
         return version_in(self.jars()[-1].name)
 
     def failover_s(self) -> float:
-        if self.in_force and self.observes:
+        if self.effective_settings and self.observes:
             return 0
 
-        settings = {**self.zoo_cfg, **self.in_force}
+        settings = {**self.zoo_cfg, **self.effective_settings}
         tick_s = seconds(settings.get("tickTime", SERVER_TICK_MS), unit_s=0.001)
         return seconds(settings.get("syncLimit"), unit_s=tick_s) + 2
 
@@ -287,7 +291,7 @@ class ZooKeeper(System):
 
     # ---- starting ----
 
-    def _own_entry(self) -> str:
+    def _local_entry(self) -> str:
         kind = f":{OBSERVER}" if self.observes else ""
         client_port = f";{CLIENT_PORT}" if self.is_dynamic else ""
         return f"server.{NUMBER}={NODE}:{QUORUM_PORT}:{ELECTION_PORT}{kind}{client_port}"
@@ -299,7 +303,7 @@ class ZooKeeper(System):
                 return [line]
 
         others = (attempt(entry_path(node).read_text) for node in PEERS)
-        return sorted([self._own_entry(), *(entry.strip() for entry in others if entry)])
+        return sorted([self._local_entry(), *(entry.strip() for entry in others if entry)])
 
     def _write_files(self) -> None:
         settings = {
@@ -313,7 +317,7 @@ class ZooKeeper(System):
         }
         lines = [f"{name}={value}" for name, value in settings.items()]
         owner = self.config.identity_owner(SERVER_ID)
-        if not ALONE:
+        if not IS_SINGLE_NODE:
             entries = self._server_lines()
             if owner != NODE:  # its file takes the entry of another server for its own
                 entries = [entry.replace(f"={owner}:", "=0.0.0.0:") for entry in entries]
@@ -332,30 +336,30 @@ class ZooKeeper(System):
     def start(self) -> int:
         os.chdir(NODE_DIR)
         if not self.spare and not WAS_READY:
-            write_lines(entry_path(NODE), [self._own_entry()])
-        begin_as("spare" if self.spare else "member")
+            write_lines(entry_path(NODE), [self._local_entry()])
+        register_as("spare" if self.spare else "member")
 
         self._write_files()
         java = [*JAVA, "-cp", ":".join(map(str, self.jars()))]
         command = [*java, "org.apache.zookeeper.server.quorum.QuorumPeerMain", "./zoo.cfg"]
-        return Server(command, refusal=REFUSAL, settings=self.zoo_cfg).run()
+        return Server(command, config_error=CONFIG_ERROR, settings=self.zoo_cfg).run()
 
     # ---- watching ----
 
     def can_fail_over(self) -> bool:
-        return "Mode" in ask("srvr", ": ")
+        return "Mode" in four_letter_word("srvr", ": ")
 
     def role(self) -> Role | None:
-        status = ask("srvr", ": ")
+        status = four_letter_word("srvr", ": ")
         mode = status.get("Mode")
-        if ALONE:
+        if IS_SINGLE_NODE:
             return Role("leader") if mode else None
 
         epoch = (NODE_DIR / "version-2/currentEpoch").read_text()  # its Zxid can hold an old one
         if mode == "leader":
             return Role(mode, epoch, voters=voters())
         if mode in ("follower", "observer"):
-            return Role(mode, epoch, followed(), voters())
+            return Role(mode, epoch, current_leader(), voters())
         return None if self.observes else Role("candidate", epoch)
 
     def read_local(self) -> Iterable[int]:
@@ -365,21 +369,21 @@ class ZooKeeper(System):
             return session.numbers()
 
     def running_version(self) -> str:
-        return version_in(ask("srvr", ": ").get("Zookeeper version", ""))
+        return version_in(four_letter_word("srvr", ": ").get("Zookeeper version", ""))
 
     def read_settings(self) -> Mapping[str, object]:
-        settings = ask("conf", "=")
+        settings = four_letter_word("conf", "=")
         if "peerType" in settings:
             settings["peerType"] = OBSERVER if settings["peerType"] == "1" else "participant"
-        return picked(settings, [*REPORTED, *self.given_settings()])
+        return pick(settings, [*REPORTED, *self.configured_settings()])
 
-    def given_settings(self) -> Mapping[str, object]:
+    def configured_settings(self) -> Mapping[str, object]:
         """peerType is a role, and so counts only where the list of servers has won over it."""
         names = (name for name in (*REPORTED, *self.overrides) if name != "peerType")
-        given = picked(self.zoo_cfg, names)
-        if self.asks_to_observe and not self.observes:
-            given["peerType"] = OBSERVER
-        return {name: value for name, value in given.items() if value != "-1"}  # the default
+        configured = pick(self.zoo_cfg, names)
+        if self.is_configured_as_observer and not self.observes:
+            configured["peerType"] = OBSERVER
+        return {name: value for name, value in configured.items() if value != "-1"}  # the default
 
     def client(self) -> Client:
         return ZnodeClient(self.client_timeout_s)
@@ -397,12 +401,12 @@ class ZooKeeper(System):
     def join(self) -> str:
         """Adds this spare to the list of servers, and starts it."""
         require_spare()
-        write_lines(entry_path(NODE), [self._own_entry()])
-        end_spare()
+        write_lines(entry_path(NODE), [self._local_entry()])
+        activate_spare()
         if self.is_dynamic:
             wait_until(self.can_fail_over, timeout_s=30)
 
-        self._reconfigure(NODE, joining=self._own_entry(), leaving=None)
+        self._reconfigure(NODE, joining=self._local_entry(), leaving=None)
         return f"{NODE} is in the list of servers"
 
     @action

@@ -58,7 +58,9 @@ _POOLERS = {
 
 
 def _format_of(file: ConfigFile, formats: tuple[_Format, ...]) -> _Format | None:
-    return next((one for one in formats if re.search(one.pattern, file.text, re.MULTILINE)), None)
+    return next(
+        (item for item in formats if re.search(item.pattern, file.text, re.MULTILINE)), None
+    )
 
 
 def is_deployment(file: ConfigFile) -> bool:
