@@ -1,4 +1,4 @@
-"""Does what `python3 -m ringleader` does, but imports nothing from the current folder."""
+"""Runs `python3 -m ringleader` without importing from the current folder."""
 
 import runpy
 

@@ -1,8 +1,8 @@
-"""Starts, watches and uses the real systems that ringleader tests.
+"""Adapters for the real systems that ringleader tests.
 
-Each system is a subclass of `System`. ringleader runs one process for each of its verbs, such as
-`start`, `state` and `write`, inside the sandbox of a node. `ringleader help embedded` has the
-contract, and `ringleader new mine.py -- redis` writes a subclass to begin with.
+Each adapter subclasses `System`. ringleader runs one process per verb, such as `start`, `state` or
+`write`, in a node's sandbox. See `ringleader help embedded`. `ringleader new mine.py -- redis`
+generates a subclass to start from.
 """
 
 from ringleader.client import Client

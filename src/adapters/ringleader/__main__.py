@@ -1,4 +1,4 @@
-"""python3 -m ringleader NAME VERB [OPTION...] calls a verb of a shipped system or store."""
+"""python3 -m ringleader NAME VERB [OPTION...] runs a verb of a built-in system or store."""
 
 import importlib
 import importlib.util
@@ -9,7 +9,7 @@ from ringleader import System, main
 
 
 def find(name: str) -> type[System]:
-    """Returns the class of a name such as `redis-cluster`."""
+    """Returns the adapter class for a name such as `redis-cluster`."""
     for package in "systems", "stores":
         path = f"ringleader.{package}.{name.replace('-', '_')}"
         if importlib.util.find_spec(path):

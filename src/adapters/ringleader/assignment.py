@@ -1,12 +1,12 @@
-"""Decides which node gets which file of --config, and reads the member list from them.
+"""Assigns the --config files to nodes, and reads the member list from them.
 
 For each kind of file:
   - `--config B:FILE` goes to B.
-  - Several files that differ in an identity or an address go to the nodes that they name.
-  - All other files go to all nodes, which each get an identity of their own.
-  - A node that has several files gets them layered in order, with those of `B:FILE` last. If the
-    format has no layers, `B:FILE` replaces the file for all, and anything else is an error.
-A file that another one includes goes wherever that one goes.
+  - Files that differ in an identity or address go to the nodes that they name.
+  - All other files go to all nodes, and each node gets its own identity.
+  - A node's files are layered in order, with `B:FILE` last. If the format has no layers, `B:FILE`
+    replaces the shared file, and any other combination is an error.
+An included file goes to the same nodes as the file that includes it.
 """
 
 import re
@@ -30,37 +30,37 @@ T = TypeVar("T")
 class Member:
     """An entry of a member list."""
 
-    names: Collection[str] = ()  # its name, ID and host, to be matched with a file's own values
-    kind: str = "member"  # or one of System.kinds, or a word of the system's own, like "observer"
+    names: Collection[str] = ()  # name, ID and host, matched against a file's identity
+    kind: str = "member"  # or one of System.kinds, or a custom kind such as "observer"
 
 
 @dataclass(frozen=True)
 class Include:
-    """A file's reference to other files. ConfigFile.parts has those that were given, by `path`."""
+    """An include directive. The matching files are in ConfigFile.parts, keyed by `path`."""
 
-    path: str  # as it is written; only its last component is compared, and may have wildcards
-    recognizes: Callable[[ConfigFile], bool] | None = None  # by its content, if no name matches
+    path: str  # as written; only the last component is compared, and may have wildcards
+    recognizes: Callable[[ConfigFile], bool] | None = None  # fallback if no file name matches
 
 
 @dataclass(frozen=True)
 class FileKind:
-    """A kind of file that --config takes. The functions must not change the file. All but
-    `matches` may raise its error(), and must not quote a value in it."""
+    """A file format that --config accepts. The callbacks must not modify the file. All except
+    `matches` may raise ConfigFile.error()."""
 
-    name: str  # its usual file name
-    matches: Callable[[ConfigFile], object]  # by the content alone; false for any foreign file
-    # A command that prints it inside a container, such as "cat /etc/NAME". It is empty for a kind
-    # that is accepted, but not worth asking for. One that begins with kubectl runs outside.
+    name: str  # conventional file name
+    matches: Callable[[ConfigFile], object]  # detects the format by content alone
+    # A command that prints the file inside a container, such as "cat /etc/NAME". If empty, the
+    # format is accepted but not suggested. kubectl commands run outside the container.
     source: str
-    is_layered: bool = False  # several can be merged, with a later setting winning
+    is_layered: bool = False  # files can be merged; later settings win
 
-    # The settings that must be unique in a cluster, by name. If they are equal in the files of
-    # different nodes, the system has to keep them equal: see Assignment.identity_owner().
+    # Settings that must be unique in a cluster. Duplicates across nodes must be reproduced in the
+    # test: see Assignment.identity_owner().
     identity: Callable[[ConfigFile], Mapping[str, object]] = lambda file: {}
-    # Further settings that show which node a file is for, such as its own host or port. Values that
-    # any node could have, like 0.0.0.0, must be omitted.
+    # Other settings that identify the file's node, such as its host or port. Generic values like
+    # 0.0.0.0 must be omitted.
     address: Callable[[ConfigFile], Mapping[str, object]] = lambda file: {}
-    # The complete member list, or nothing if the file has none or only a list of seeds.
+    # The complete member list. Empty if the file has none, or only seeds.
     members: Callable[[ConfigFile], Sequence[Member]] = lambda file: ()
     includes: Callable[[ConfigFile], Sequence[Include]] = lambda file: ()
 
@@ -78,8 +78,7 @@ def _ambiguous_files_error(files: Sequence[ConfigFile], problem: str) -> UsageEr
 def _match_members(
     names: Sequence[Collection[str]], members: Sequence[Collection[str]]
 ) -> list[int]:
-    """Returns the index of the one member that each set of names refers to. Returns [] unless
-    these are all known and distinct."""
+    """Returns the member index for each set of names, or [] unless all match uniquely."""
     found = [
         [i for i, member in enumerate(members) if {*name_set} & {*member}] for name_set in names
     ]
@@ -88,9 +87,9 @@ def _match_members(
 
 
 class Assignment:
-    """The files of each node. Nodes are indexes from 0 here, unless they are names.
+    """Maps nodes to configuration files. Integer node arguments are zero-based indexes.
 
-    The constructor raises UsageError for a foreign file, and where a file's node is unclear."""
+    The constructor raises UsageError if a file is unsupported or its node is ambiguous."""
 
     def __init__(self, files: Sequence[ConfigFile], kinds: Sequence[FileKind]) -> None:
         self._kinds = kinds
@@ -103,9 +102,9 @@ class Assignment:
         self._copies: dict[tuple[ConfigFile, ...], ConfigFile] = {}
         self._cache: dict[tuple[object, ConfigFile], Any] = {}
 
-        self.members: Sequence[Member] = ()  # in the order of the nodes; empty without a list
+        self.members: Sequence[Member] = ()  # in node order; empty without a member list
         self.highest_node = max((max(file.nodes, default=-1) for file in files), default=-1)
-        # The nodes for which no file is left, so that the last one would be their template.
+        # Nodes without their own file, which use the last file as a template.
         self.nodes_without_file: dict[FileKind, list[int]] = {}
 
         candidates = [self._attach_includes(node) for node in range(len(LETTERS))]
@@ -127,32 +126,32 @@ class Assignment:
                 {kind: self._choose(kind, node_files, node) for kind in kinds}
             )
 
-    # ---- for systems ----
+    # ---- queries for adapters ----
 
     def parse(self, kind: FileKind, parser: Callable[[ConfigFile], T]) -> list[T]:
-        """Returns the results for this node's files of a kind, in the order of their layers. A
-        process on no node gets those of the first node.
+        """Parses this node's files of `kind`, in layer order. Outside a node, uses the first
+        node's.
 
-        The files of all other nodes are parsed as well, to record their secrets and changes."""
+        The other nodes' files are also parsed, to record their secrets and changes."""
         results = {file: parser(file) for file in self.all_files(kind)}
         return [results[file] for file in self.files(kind)]
 
     def files(self, kind: FileKind, node: str = NODE) -> list[ConfigFile]:
-        """Returns a node's files of a kind. There is at most one, unless the kind is layered."""
+        """Returns a node's files of `kind`: at most one, unless the kind is layered."""
         return self._files_by_node[self._index(node)][kind]
 
     def layers(self, kind: FileKind) -> list[tuple[ConfigFile, ...]]:
-        """Returns each distinct result of files(), for checks across nodes. None is empty."""
+        """Returns each distinct, non-empty result of files(), for checks across nodes."""
         layers = (tuple(by_kind[kind]) for by_kind in self._files_by_node)
         return list(dict.fromkeys(filter(None, layers)))
 
     def all_files(self, kind: FileKind) -> list[ConfigFile]:
-        """Returns the files of a kind that any node has, without those that they include."""
+        """Returns all nodes' files of `kind`, without included files."""
         return list(dict.fromkeys(file for files in self.layers(kind) for file in files))
 
     def require(self, kind: FileKind) -> None:
-        """Raises UsageError if only other nodes have such a file. It is for check_options() of a
-        system whose nodes could not join them with our defaults."""
+        """Raises UsageError if only other nodes have a file of `kind`. Call it from check_options()
+        if a node with default settings could not join them."""
         if self.layers(kind) and not self.files(kind):
             letter = LETTERS[self._index(NODE)]
             raise UsageError(f"{letter} needs a {kind.name}, too: --config {letter}:FILE")
@@ -163,8 +162,8 @@ class Assignment:
         return self.members[index] if index < len(self.members) else Member()
 
     def identity_owner(self, setting: str, node: str = NODE) -> str:
-        """Returns the first node whose own file has the same value of an identity setting as this
-        node's. That is usually the node itself. It must get the identity of the returned node."""
+        """Returns the first node whose file has the same value for `setting` as `node`'s file,
+        usually `node` itself. The adapter must give `node` the identity of the returned node."""
         value = self._identities[self._index(node)].get(setting)
         owners = zip(NODES, self._identities, strict=False)
         return next(
@@ -172,15 +171,15 @@ class Assignment:
         )
 
     def names_of(self, node: str) -> set[str]:
-        """Returns the names and hosts that a node has in its own files and in the member list."""
+        """Returns a node's names and hosts, from its files and the member list."""
         index = self._index(node)
         values = *self._identities[index].values(), *self._addresses[index].values()
         return {*re.findall(r"[\w.-]+", " ".join([*values, *self.member(node).names]))}
 
-    # ---- for the description ----
+    # ---- queries for the header ----
 
     def nodes_by_file(self) -> dict[str, list[int]]:
-        """Returns the nodes of each file, by its name, including files that others include."""
+        """Returns the nodes that use each file, included files too, by file name."""
         nodes: dict[str, list[int]] = {file.name: [] for file in self._files}
         for node, by_kind in enumerate(self._files_by_node):
             pending = [file for files in by_kind.values() for file in files]
@@ -191,7 +190,7 @@ class Assignment:
         return nodes
 
     def equal_identities(self) -> list[tuple[str, list[int]]]:
-        """Returns each identity setting that several nodes share, with these nodes."""
+        """Returns each duplicated identity setting, with the nodes that share it."""
         nodes: dict[tuple[str, str], list[int]] = {}
         for node, identity in enumerate(self._identities):
             for item in identity.items():
@@ -205,7 +204,7 @@ class Assignment:
         return NODES.index(node) if node in NODES else 0
 
     def _cached_call(self, function: Callable[[ConfigFile], T], file: ConfigFile) -> T:
-        """Calls a function of a FileKind only once for all nodes, since each verb pays for it."""
+        """Memoizes a FileKind callback, because every verb repeats the assignment."""
         if (function, file) not in self._cache:
             self._cache[function, file] = function(file)
         result: T = self._cache[function, file]
@@ -224,7 +223,7 @@ class Assignment:
         pattern = PurePath(include.path).name
         found = [file for file in others if PurePath(file.path).name == pattern]
         if not found and {*pattern} & {*"*?["}:
-            # A file of another kind, or one with the same line, is no fragment of this one.
+            # Skip files of another kind, and files that have the same include directive.
             return [
                 file
                 for file in others
@@ -249,7 +248,7 @@ class Assignment:
     def _with_includes(
         self, kind: FileKind, file: ConfigFile, others: Sequence[ConfigFile]
     ) -> ConfigFile:
-        """Returns a copy of the file with its `parts`."""
+        """Returns a copy of `file` with `parts` filled in."""
         others = [other for other in others if other.path != file.path]
         parts = {}
         for include in self._cached_call(kind.includes, file):
@@ -257,12 +256,12 @@ class Assignment:
             self._included_paths.update(part.path for part in found)
             parts[include.path] = [self._with_includes(kind, part, others) for part in found]
 
-        # Nodes with the same parts share the copy, so that it is parsed only once.
+        # Nodes with the same includes share the copy, so it is parsed only once.
         key = (file, *(part for found in parts.values() for part in found))
         return self._copies.setdefault(key, replace(file, parts=parts))
 
     def _attach_includes(self, node: int) -> list[ConfigFile]:
-        """Returns the files that a node may get, each with its parts."""
+        """Returns the candidate files for a node, with their includes resolved."""
         files = [file for file in self._files if not file.nodes or node in file.nodes]
         return [
             self._with_includes(kind, file, files)
@@ -284,7 +283,7 @@ class Assignment:
     # ---- nodes ----
 
     def _named_nodes(self, kind: FileKind, files: Sequence[ConfigFile]) -> dict[int, ConfigFile]:
-        """Returns those of the files that are each for one node, by that node."""
+        """Returns the node-specific files among `files`, by node."""
         if len(files) < 2:
             return {}
 
@@ -330,7 +329,7 @@ class Assignment:
         return dict(zip(nodes, files, strict=True))
 
     def _choose(self, kind: FileKind, roots: Sequence[ConfigFile], node: int) -> list[ConfigFile]:
-        """Returns a node's files of a kind, and records the identity that they give it."""
+        """Returns a node's files of `kind`, and records the identity that they define."""
         files = [file for file in roots if self._kind_of[file.path] is kind]
         scoped = [file for file in files if file.nodes]
         unscoped = [file for file in files if not file.nodes]

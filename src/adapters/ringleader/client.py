@@ -1,4 +1,4 @@
-"""The clients by which ringleader measures downtime, lost writes and stale reads."""
+"""Clients that measure downtime, lost writes and stale reads."""
 
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Iterable, Sequence
@@ -10,33 +10,34 @@ from ringleader.node import MEMBERS, MEMBERS_LOCAL_FIRST, NODE
 
 
 class Client(ABC):
-    """One runs beside each member, and one outside. It is made before the servers are up, so it
-    connects only when it is used. Its methods raise failures, and must not wait for ever."""
+    """A test client. One instance runs on each member, and one externally.
+
+    It is created before the servers are up, so it must connect lazily. Methods must time out, and
+    report errors by raising a failure (see errors.py)."""
 
     @abstractmethod
     def write(self, number: int) -> str | None:
-        """Stores a number, and returns once that is acknowledged: the name or address of the node
-        that has done so, or None if it cannot know. Refused means that nothing was stored."""
+        """Stores `number`. Returns the name or address of the acknowledging node, or None if
+        unknown. Raises Refused if the write certainly had no effect."""
 
     def read(self) -> Iterable[int]:
-        """Returns all stored numbers, each as often as its write was carried out. It must fail
-        rather than answer from a copy that may be behind. Only a system without `stores_data`
-        needs no such method."""
+        """Returns all stored numbers, once per applied write. Must fail rather than return stale
+        data. Required if the system sets `stores_data`."""
         raise NotImplementedError
 
     def lookup(self, number: int) -> tuple[bool, str | None]:
-        """For a system with `has_lookup`: reads as an application would. Returns whether the number
-        is there, and the node that has said so or None."""
+        """Reads `number` as an application would. Returns whether it was found, and the responding
+        node or None. Required if the system sets `has_lookup`."""
         raise NotImplementedError
 
 
 class Connection(Protocol):
-    """A connection to one server, or to a proxy before it."""
+    """A connection to a server or its proxy."""
 
     def is_primary(self) -> bool: ...
 
     def node(self) -> str | None:
-        """Returns the name or address of the member at the other end."""
+        """Returns the name or address of the connected member."""
 
     def put(self, number: int) -> None: ...
 
@@ -46,7 +47,7 @@ class Connection(Protocol):
 
 
 class PrimaryClient(Client):
-    """Tries the hosts in turn, and stays with the first primary until a request fails."""
+    """Tries the hosts sequentially, and uses the first primary until a request fails."""
 
     def __init__(self, connect: Callable[[str], Connection], hosts: Sequence[str]) -> None:
         self.connect = connect
@@ -70,7 +71,7 @@ class PrimaryClient(Client):
             return server.is_primary()
 
     def lookup(self, number: int) -> tuple[bool, str | None]:
-        """It asks the server on this node whenever that claims to be the primary."""
+        """Reads from the local server if it claims to be the primary."""
         is_local = NODE in MEMBERS and attempt(self.is_local_primary)
         with self._local if is_local else self._primary as server:
             if not is_local and not server.is_primary():
@@ -78,7 +79,7 @@ class PrimaryClient(Client):
             return server.has(number), server.node()
 
     def read(self) -> Iterable[int]:
-        """It fails while there are two primaries: nobody knows whose data lasts."""
+        """Fails unless there is exactly one primary, since either of two could lose its data."""
         servers = (attempt(self.connect, host) for host in MEMBERS_LOCAL_FIRST)
         primaries = [server for server in servers if server and attempt(server.is_primary)]
         if len(primaries) != 1:

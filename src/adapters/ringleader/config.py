@@ -1,7 +1,7 @@
-"""The user's configuration files, and the record of what was changed in them.
+"""The user's configuration files, and the changes that a test makes to them.
 
-A system parses its files, and asks `ConfigFile.keeps()` about each setting. A server is then given,
-with the later winning: our defaults, what was kept, the command line, and what ties it to its node.
+An adapter passes each setting to `ConfigFile.accepts()`. A server then gets, in increasing
+precedence: our defaults, the accepted settings, the command line, and node-specific settings.
 """
 
 import os
@@ -32,7 +32,7 @@ _SECRET_IN_VALUE = re.compile(
     r"""['"]*([^\s'"&;]+))|://[^\s/:@]*:([^\s@]+)@""",
     re.IGNORECASE,
 )
-# {{ GetPrivateIP }} and its like are no placeholders: HashiCorp's servers read them.
+# Excludes {{ GetPrivateIP }} and similar, which HashiCorp's servers expand themselves.
 _PLACEHOLDER = re.compile(
     r"^[^#;\n]*?(\{\{[-\s.$]*(?!Get[A-Z])\w.*\}\}|\{%.*%\}|<%.*%>)", re.MULTILINE
 )
@@ -40,36 +40,36 @@ _COMMON_HOST = re.compile(r"(^|//)(\*|0\.0\.0\.0|localhost|127\.0\.0\.1|\[?::[1*
 
 
 class Reason(Enum):
-    """Why a setting cannot stay as it is."""
+    """Why a setting is replaced or dropped."""
 
     ADDRESS = "address"
     PEERS = "peers"
     PATH = "path"
     CERTIFICATE = "certificate"
     COMMAND = "command"
-    PROCESS = "process"  # how the server is run: as a daemon, its user, log and sizes
-    ACCESS = "access"  # it would lock our clients or nodes out
-    SERVICE = "service"  # one beside the cluster, as for mail or metrics
-    INSTALLED = "installed"  # it needs a plugin, a locale or the like
+    PROCESS = "process"  # daemon mode, user, logging, memory sizes
+    ACCESS = "access"  # would lock out our clients or nodes
+    SERVICE = "service"  # an external service, such as mail or metrics
+    INSTALLED = "installed"  # needs a plugin, a locale or similar
     UNSET = "unset"  # see System.list_defaults()
 
 
 @dataclass(frozen=True)
 class Rules:
-    """The settings of one kind of file that tie it to the user's machines. They are given as
-    shell patterns with blanks between them, and case does not count. Nested names have dots.
-    A setting that is only obsolete has no place here: it is for the server to refuse it."""
+    """Lists the settings of a format that depend on the user's machines, as space-separated,
+    case-insensitive globs. Nested names have dots. Obsolete settings do not belong here: the server
+    rejects them."""
 
-    replaced: Mapping[Reason, str] = field(default_factory=dict)  # the system gives its own value
-    dropped: Mapping[Reason, str] = field(default_factory=dict)  # unless `replaced` has them
-    secrets: str = ""  # those whose names do not show it, as `password` and `token` do
+    replaced: Mapping[Reason, str] = field(default_factory=dict)  # the adapter supplies a value
+    dropped: Mapping[Reason, str] = field(default_factory=dict)  # `replaced` takes precedence
+    secrets: str = ""  # secrets with names that _SECRET_NAME does not match
 
 
 @dataclass(frozen=True)
 class Change:
     name: str
     reason: Reason
-    is_replaced: bool  # otherwise it is left out
+    is_replaced: bool  # otherwise dropped
 
 
 def _matches(name: str, patterns: str) -> bool:
@@ -93,26 +93,26 @@ def find_secrets(name: str, value: object, patterns: str = "") -> list[str]:
 
 @cache
 def _load_yaml(text: str) -> Any:
-    """A file is inspected several times, and PyYAML is slow."""
+    """Cached, because each file is inspected several times and PyYAML is slow."""
     return yaml.safe_load(text)
 
 
 @dataclass(eq=False)
 class ConfigFile:
-    """One file of --config."""
+    """A file passed with --config."""
 
-    name: str  # for messages: the last part of its path, unless another file has the same
+    name: str  # for messages: the base name, or the path if that is ambiguous
     text: str
-    runs_commands: bool = False  # the user has asked for the commands that would be left out
-    path: str = ""  # as the user typed it; it is not for opening
-    nodes: Sequence[int] = ()  # those of `B,C:FILE`, from 0
-    # The given files that it includes, by the path in its text. See assignment.Include.
+    runs_commands: bool = False  # set by run-commands=yes
+    path: str = ""  # as the user typed it; do not open it
+    nodes: Sequence[int] = ()  # zero-based indexes from `B,C:FILE`
+    # Included files, keyed by the path in the directive. See assignment.Include.
     parts: Mapping[str, Sequence["ConfigFile"]] = field(default_factory=dict)
     changes: list[Change] = field(default_factory=list)
     secrets: list[str] = field(default_factory=list)
 
     def error(self, problem: str, line: int = 0) -> UsageError:
-        """Returns an error to raise. The problem must quote no value, for that may be secret."""
+        """Returns a UsageError for this file. `problem` must not quote possibly secret values."""
         return UsageError(f"{self.name}:{line}: {problem}" if line else f"{self.name}: {problem}")
 
     def is_empty(self) -> bool:
@@ -124,13 +124,13 @@ class ConfigFile:
             raise self.error("this is a template; give the file that is made from it", line)
 
     def lines(self, comments: str = "#") -> Iterator[tuple[int, str]]:
-        """Yields the number and the stripped text of each line that is no comment and not empty."""
+        """Yields the number and stripped text of each line, except comments and empty lines."""
         for number, line in enumerate(self.text.split("\n"), 1):
             if (text := line.strip()) and text[0] not in comments:
                 yield number, text
 
     def assignments(self, comments: str = "#") -> dict[str, str]:
-        """Parses a file that consists of lines NAME = VALUE."""
+        """Parses a file of NAME = VALUE lines."""
         settings = {}
         for number, line in self.lines(comments):
             name, equals, value = line.partition("=")
@@ -140,11 +140,11 @@ class ConfigFile:
         return settings
 
     def yaml(self) -> Tree:
-        """Parses a file of YAML or JSON. The system has to list `yaml` among its libraries."""
+        """Parses a YAML or JSON file. The adapter must list `yaml` in its `libraries`."""
         try:
             tree = deepcopy(_load_yaml(self.text))
         except yaml.MarkedYAMLError as error:
-            # A password that begins with * or ! would be quoted as an alias or a tag.
+            # The message would quote a password that starts with * or ! as an alias or tag.
             problem = re.sub(r"""(alias|tag|handle) ['"].*""", r"\1", str(error.problem))
             raise self.error(f"invalid YAML: {problem}", error.problem_mark.line + 1) from None
         except (yaml.YAMLError, ValueError):
@@ -155,14 +155,13 @@ class ConfigFile:
         return tree
 
     def mark_replaced(self, name: str, reason: Reason) -> None:
-        """Records that this setting gets a value of ours."""
         self.changes.append(Change(name, reason, is_replaced=True))
 
     def mark_dropped(self, name: str, reason: Reason) -> None:
         self.changes.append(Change(name, reason, is_replaced=False))
 
     def accepts(self, name: str, value: object, rules: Rules) -> bool:
-        """Tells whether a setting stays. Records its secrets, and the change if it does not."""
+        """Returns true if a setting is used unchanged. Records its secrets and any change."""
         self.secrets += find_secrets(name, value, rules.secrets)
         for reason, patterns in rules.replaced.items():
             if _matches(name, patterns):
@@ -176,7 +175,7 @@ class ConfigFile:
         return True
 
     def filter(self, settings: Mapping[str, Any], rules: Rules, prefix: str = "") -> Tree:
-        """Returns the settings that keeps() allows, at any depth of dictionaries."""
+        """Returns the settings that accepts() allows, recursively."""
         result = {}
         for key, value in settings.items():
             name = f"{prefix}{key}"
@@ -187,8 +186,8 @@ class ConfigFile:
 
 
 def read_files(runs_commands: bool) -> list[ConfigFile]:
-    """Returns the files of --config, in their order. CONFIG_FILES has the paths of their copies,
-    and CONFIG_ARGUMENTS the values of the option."""
+    """Returns the --config files in order. CONFIG_FILES lists the paths of their copies, and
+    CONFIG_ARGUMENTS the option values."""
     copies = os.getenv("CONFIG_FILES", "").splitlines()
     arguments = os.getenv("CONFIG_ARGUMENTS", "").splitlines() or copies
     files = []
@@ -209,10 +208,10 @@ def read_files(runs_commands: bool) -> list[ConfigFile]:
 
 
 def specific_host(address: object) -> str:
-    """Returns an address, with or without a scheme and a port, unless any node could have it."""
+    """Returns `address`, or "" if it is a wildcard or loopback address."""
     return "" if address is None or _COMMON_HOST.search(str(address)) else str(address)
 
 
 def literal_name(name: object) -> str:
-    """Returns a node's name or ID, unless a variable in it gives each machine another."""
+    """Returns a node's name or ID, or "" if it contains a variable."""
     return "" if name is None or re.search("[$%]", str(name)) else str(name)

@@ -1,4 +1,4 @@
-"""What is made from the class of a system: its head for ringleader, its help, and a subclass."""
+"""Generates the header that describes an adapter to the C program."""
 
 import dataclasses
 import inspect
@@ -42,7 +42,8 @@ def whole_seconds(time_s: float) -> str:
 
 
 def _checks_replicas(system: System) -> bool:
-    """A built-in read_local() cannot know where the client of a user's subclass writes."""
+    """Returns true if replicas can be checked. A built-in read_local() does not know where a custom
+    client writes."""
     if not system.defines("read_local"):
         return system.defines("check_replication")
 
@@ -58,7 +59,7 @@ def _driver_name(driver: Library | str) -> str:
 
 
 def _quote(value: str) -> str:
-    """Puts a backslash before what would end a value, or be taken for a placeholder."""
+    """Escapes spaces, backslashes and braces that start no known placeholder."""
     return re.sub(r"[\\ ]|\{(?!(host|hosts(:\d+)?|shared)\})", r"\\\g<0>", value)
 
 
@@ -67,7 +68,7 @@ def node_kinds(system: System) -> list[str]:
 
 
 def _listed_kinds(system: System) -> list[str]:
-    """Returns the default of `--set kinds` that the member list of the user's files implies."""
+    """Returns the default for `--set kinds`, from the member list in the user's files."""
     members = zip(LETTERS, system.config.members, strict=False)
     return [f"{letter}={item.kind}" for letter, item in members if item.kind in system.kinds]
 
@@ -110,7 +111,7 @@ def _config_lines(system: System) -> Iterator[tuple[str, object]]:
 
 
 def _ports(system: System) -> str:
-    """An application's localhost leads to these ports, so they include those of its proxy."""
+    """Returns the ports forwarded from an application's localhost, including the proxy's."""
     ports = dict(system.ports)
     if system.user_proxy and system.proxy:
         for config in system.user_proxy.configs:
@@ -200,7 +201,7 @@ def _header_lines(system: System) -> Iterator[tuple[str, object]]:
 
 
 def header(system: System) -> str:
-    """Returns the lines `# KEY: VALUE` that a system in another language has as comments."""
+    """Returns the `# KEY: VALUE` lines, which a script adapter has as comments."""
     lines = (
         f"# {key}: {'yes' if value is True else ' '.join(str(value).splitlines())}"
         for key, value in _header_lines(system)

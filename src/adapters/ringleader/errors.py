@@ -1,7 +1,7 @@
-"""Failures, and waiting until they cease.
+"""Exceptions and retry helpers.
 
-A *failure* is an exception that a fault may cause: OSError, Failed, or an error of a `Library`.
-The loops of the verbs survive failures. Any other exception is a mistake, and ends in a traceback.
+A *failure* is an exception that a fault can cause: OSError, Failed, or an error of a `Library`. The
+verbs' loops tolerate failures. Any other exception is a bug, and ends in a traceback.
 """
 
 import math
@@ -14,15 +14,15 @@ T = TypeVar("T")
 
 
 class Failed(Exception):
-    """A request has failed, and may or may not have had its effect."""
+    """A request failed, and may or may not have taken effect."""
 
 
 class Refused(Failed):
-    """A request has certainly had no effect."""
+    """A request failed, and certainly had no effect."""
 
 
 class UsageError(Exception):
-    """An option or a configuration file cannot be used. The text is shown to the user."""
+    """An option or configuration file is invalid. The message is shown to the user."""
 
 
 _failures: set[type[Exception]] = {OSError, Failed}
@@ -33,17 +33,17 @@ def register_failure(kind: type[Exception]) -> None:
 
 
 def failures() -> tuple[type[Exception], ...]:
-    """Returns the classes of all failures, for `except failures():`."""
+    """Returns all failure classes, for `except failures():`."""
     return tuple(_failures)
 
 
 def error_message(error: BaseException) -> str:
-    """Returns the text of an error in one line."""
+    """Returns the message of `error` as a single line."""
     return " ".join(str(error).split()) or type(error).__name__
 
 
 def attempt(function: Callable[P, T], *arguments: P.args, **keywords: P.kwargs) -> T | None:
-    """Returns what the function returns, or None after a failure."""
+    """Calls `function`, and returns its result, or None on a failure."""
     try:
         return function(*arguments, **keywords)
     except failures():

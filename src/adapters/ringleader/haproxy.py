@@ -1,4 +1,4 @@
-"""haproxy.cfg: which of its backends lead to the cluster, and the file that a proxy then runs."""
+"""Parses haproxy.cfg, finds the cluster's backends, and generates the file that a proxy runs."""
 
 import os
 import re
@@ -33,7 +33,7 @@ _RULES = Rules(
     }
 )
 
-# Options of `bind`, `server` and the like that are left out. One with "=" has an argument.
+# Dropped options of `bind`, `server` and similar lines. "=" marks an argument.
 _DROPPED_OPTIONS = {
     Reason.CERTIFICATE: "ssl check-ssl crt= crt-list= ca-file= ca-verify-file= crl-file= verify= "
     "verifyhost= sni= check-sni= alpn= check-alpn= npn= ciphers= ciphersuites= curves= strict-sni "
@@ -71,13 +71,13 @@ _DATABASE_PORTS = {3306, 5432, 5672, 6379, 8200}
 
 @dataclass(frozen=True)
 class Target:
-    """What the servers of a system offer to HAProxy."""
+    """The ports and health check that a system exposes to HAProxy."""
 
     port: int
-    check_port: int | None  # of its health check by HTTP
-    check_pattern: str  # matches a line that only a backend for this system would have
+    check_port: int | None  # for the HTTP health check
+    check_pattern: str  # matches a line that identifies a backend for this system
     sentinel_port: int | None
-    other_ports: Collection[int]  # a backend for one of these is not for its clients
+    other_ports: Collection[int]  # backends on these ports do not serve clients
 
 
 def _unescape(text: str) -> str:
@@ -89,7 +89,7 @@ def _unescape(text: str) -> str:
 
 
 def _expand(text: str) -> str:
-    """A variable that is not set stays, so that two unknown hosts still differ."""
+    """Expands variables. Unset ones are preserved, so that two unknown hosts still differ."""
     return _VARIABLE.sub(lambda item: os.getenv(item[1] or item[3], item[2] or item[0]), text)
 
 
@@ -105,7 +105,7 @@ def _quote(text: str) -> str:
 @dataclass(frozen=True)
 class Line:
     number: int
-    words: Sequence[str]  # as they were written
+    words: Sequence[str]  # as written
 
     @property
     def text(self) -> str:
@@ -139,7 +139,7 @@ class Section:
 
     @property
     def text(self) -> str:
-        """Its lines, after those that it inherits."""
+        """Returns the inherited lines, followed by the section's own."""
         return "\n".join(line.text for item in self.with_defaults() for line in item.lines)
 
 
@@ -147,7 +147,7 @@ class Section:
 class Server:
     line: Line
     host: str
-    port: int | None  # None: the one to which the client has connected
+    port: int | None  # None: the port that the client connected to
 
     @property
     def is_template(self) -> bool:
@@ -168,7 +168,7 @@ def matches(file: ConfigFile) -> bool:
 
 
 def _sections(file: ConfigFile) -> list[Section]:
-    sections = [Section(Line(0, ["global"]))]  # for a condition before the first
+    sections = [Section(Line(0, ["global"]))]  # for a leading conditional
     for line in _lines(file):
         if line.name not in _SECTIONS:
             sections[-1].lines.append(line)
@@ -194,10 +194,10 @@ def _secrets(line: Line) -> list[str]:
 
 
 class HaproxyConfig:
-    """One haproxy.cfg. The constructor and render() raise UsageError if it cannot be tested.
+    """A parsed haproxy.cfg. The constructor and render() raise UsageError if it is untestable.
 
-    The frontend for writes decides which cluster is meant. Other backends stay if they share a
-    server with it."""
+    The write frontend selects the cluster. Other backends are used if they share a server with
+    it."""
 
     def __init__(self, file: ConfigFile, target: Target) -> None:
         file.reject_template()
@@ -205,13 +205,13 @@ class HaproxyConfig:
         self.file = file
         self._target = target
         self._sections = _sections(file)
-        # The system adds the ports of those Redis servers that have no password in the test.
+        # The Redis adapter adds the ports of servers that have no password in the test.
         self.ports_without_login: set[int] = set()
 
         self._sentinels = [item for item in self._sections if self._is_for_sentinels(item)]
         candidates = self._find_backends()
         self._entry = self._find_entry(candidates)
-        self.port = self._ports(self._entry)[0]  # for clients that write
+        self.port = self._ports(self._entry)[0]  # the write port
         entry_backends = [item for item in self._reached(self._entry) if item in candidates]
         self.entry_backends = [item.name for item in entry_backends]
         self.closes_sessions = all("shutdown-sessions" in item.text for item in entry_backends)
@@ -224,14 +224,14 @@ class HaproxyConfig:
             item for item in candidates if keys & set(map(self._key, self._servers(item)))
         ]
 
-        # The names and hosts by which the file knows each member.
+        # Each member's names and hosts in this file.
         self.members: dict[str, set[str]] = {}
         for server in self._servers(*entry_backends, *self._backends):
             if not server.is_template:
                 names = self.members.setdefault(self._key(server), set())
                 names.update((server.host, server.line.words[1]))
 
-    # ---- what the file describes ----
+    # ---- analysis ----
 
     def _split_address(self, address: str, line: Line) -> tuple[str, int | None]:
         host, colon, port = _expand(address).rpartition(":")
@@ -283,7 +283,7 @@ class HaproxyConfig:
         return bool(queries) or self._target.sentinel_port in ports
 
     def _find_backends(self) -> list[Section]:
-        """Returns the backends that are for this system, by their ports or their checks."""
+        """Returns this system's backends, identified by port or health check."""
         target = self._target
         ports = {
             section: {item.port or [*self._ports(section), 0][0] for item in self._servers(section)}
@@ -309,7 +309,7 @@ class HaproxyConfig:
         ]
 
     def _find_entry(self, backends: Sequence[Section]) -> Section:
-        """Returns the first frontend that is for writes."""
+        """Returns the first write frontend."""
 
         def rank(frontend: Section) -> tuple[bool, bool, bool]:
             checks = "\n".join(item.text for item in self._reached(frontend))
@@ -341,7 +341,7 @@ class HaproxyConfig:
         return any(item.named(name) for item in self._sections if item.kind == "global")
 
     def master_name(self) -> str:
-        """Returns the master for which the checks ask the Sentinels, or ""."""
+        """Returns the master name in the Sentinel checks, or ""."""
         text = "\n".join(item.text for item in [*self._sentinels, *self._backends])
         match = re.search(r"(?i)send sentinel +(?:master|get-master-addr-by-name) +(\S+)", text)
         return match[1] if match else ""
@@ -355,11 +355,11 @@ class HaproxyConfig:
         servers = (item for item in self._servers(*self._sentinels) if not item.is_template)
         return list(dict.fromkeys((s.host, s.port) for s in servers if s.host not in self.members))
 
-    # ---- the file for the test ----
+    # ---- rendering ----
 
     def render(self, members: Mapping[str, Collection[str]], monitors: Sequence[str]) -> list[Line]:
-        """Returns the lines to run, and records the changes. `members` has the address of each
-        member, with the names by which the user's other files know it."""
+        """Returns the adapted lines, and records the changes. `members` maps each member's address
+        to its names in the user's other files."""
         self._members = list(members)
         self._addresses = self._match_members(members)
         sentinels = self._separate_sentinels()
@@ -375,7 +375,7 @@ class HaproxyConfig:
         return [line for section in self._sections for line in self._render_section(section)]
 
     def _match_members(self, members: Mapping[str, Collection[str]]) -> dict[str, str]:
-        """Servers go to the members that have their names, and the rest to the others in order."""
+        """Maps servers to members by name, and the remaining ones in order."""
         addresses: dict[str, str] = {}
         for key, names in self.members.items():
             found = [address for address, known_names in members.items() if names & {*known_names}]
@@ -387,7 +387,7 @@ class HaproxyConfig:
         return addresses | dict(zip(keys, free, strict=False))
 
     def _is_unrelated(self, section: Section) -> bool:
-        """Tells whether a section only has to do with servers outside the cluster."""
+        """Returns true if a section routes only to servers outside the cluster."""
         backends = [item for item in self._reached(section) if self._servers(item)]
         return bool(backends) and not {*backends} & {*self._backends, *self._sentinels}
 
@@ -441,7 +441,7 @@ class HaproxyConfig:
             yield words
 
     def _access_rule(self, section: Section, line: Line) -> str:
-        """Returns the name of a rule that turns clients away, unless servers' states decide it."""
+        """Returns the name of a rule that rejects clients, unless it depends on server state."""
         rule = _REJECTS.match(line.text)
         used = {word.lstrip("!") for word in line.words}
         conditions = [line, *(acl for acl in section.named("acl") if acl.words[1] in used)]
@@ -485,7 +485,7 @@ class HaproxyConfig:
         for name, address in addresses.items():
             start = ["server", name, f"{address or '127.0.0.1'}:{port}"]
             words = self._with_options(section, line, start, options)
-            yield words if address else [*words, "disabled"]  # -n has left it without a node
+            yield words if address else [*words, "disabled"]  # -n has no node for it
 
     def _is_in_use(self, section: Section) -> bool:
         return any(section in item.with_defaults() for item in [*self._backends, *self._sentinels])
@@ -529,7 +529,7 @@ class HaproxyConfig:
         return port
 
     def _with_login(self, section: Section, word: str) -> str:
-        """A Redis without a password rejects AUTH, unless that names its default user."""
+        """Rewrites AUTH for a Redis without a password, which accepts only the default user."""
         port = self._target.sentinel_port if section in self._sentinels else self._target.port
         text, count = _REDIS_LOGIN.subn("AUTH default -", _unquote(word))
         if not count or port not in self.ports_without_login:
@@ -538,14 +538,14 @@ class HaproxyConfig:
         return _quote(text)
 
     def _with_address(self, line: Line, word: str) -> str:
-        """A check of a Sentinel expects the master's address."""
+        """Rewrites the master address that a Sentinel check expects."""
         text = _unquote(word)
         if not (address := _IP_ADDRESS.search(text)) and text not in self.members:
             return word
 
         host = address[0].replace("\\", "") if address else text
         keys = {key: key for key in self.members}
-        if host not in keys:  # the servers have names, and their checks come in the same order
+        if host not in keys:  # the servers have host names; assume the checks are in the same order
             lines = (item for section in self._sentinels for item in section.named(line.name))
             hosts = dict.fromkeys(ip for item in lines for ip in _IP_ADDRESS.findall(item.text))
             keys = dict(zip(hosts, keys, strict=True)) if len(hosts) == len(keys) else {}

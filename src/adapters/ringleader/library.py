@@ -1,4 +1,4 @@
-"""Drivers and parsers that need not be installed."""
+"""Lazy imports of optional drivers and parsers."""
 
 import gc
 import importlib
@@ -13,11 +13,11 @@ from ringleader.errors import register_failure
 
 
 class Library:
-    """Stands for a module, which is imported when one of its attributes is first used. So a system
-    can describe itself, and say what to install, on a machine that lacks its driver.
+    """A module that is imported on first use, so that an adapter can describe itself and print
+    installation advice without its driver.
 
     `errors` names the module's exceptions that count as failures, as in "exceptions.AMQPError".
-    `title` is the name by which people know it, if that is not the module's."""
+    `title` is the display name, if it differs from the module's."""
 
     def __init__(self, module: str, *, errors: tuple[str, ...] = (), title: str = "") -> None:
         self._name = module
@@ -29,7 +29,7 @@ class Library:
         return importlib.util.find_spec(self.package) is not None
 
     def installed_version(self) -> str:
-        """Returns "" if it is unknown. An import can take seconds, and is the last resort."""
+        """Returns the version, or "". Imports only as a last resort, which can take seconds."""
         if not (spec := importlib.util.find_spec(self.package)):
             return ""
         for record in Path(spec.origin or "/").parent.parent.glob(f"{self.package}-[0-9]*-info"):

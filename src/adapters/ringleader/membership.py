@@ -1,4 +1,4 @@
-"""What the nodes know of each other's options, and nodes that join or leave later."""
+"""Coordination between nodes at startup, and spares that join or leave later."""
 
 import os
 from collections.abc import Iterable, Mapping
@@ -10,14 +10,14 @@ from ringleader.server import START_REQUESTED, stop_server
 
 
 def spare_option() -> Option[bool]:
-    """Returns the option `spare`, for a system that has the action `join`."""
+    """Returns the `spare` option, for a system with a `join` action."""
     return Option(False, "as in D:spare=yes: this node runs no server until `join`")
 
 
 def register_as(role: str) -> None:
-    """Tells the others what this node is when the cluster is made: its kind, "spare", or a word of
-    the system's own. A spare waits here until activate_spare(), and is then like a member that has lost
-    its disk. If any node uses registered_as() or is a proxy, `start` has to call this on all."""
+    """Publishes this node's initial role: its kind, "spare", or a custom word. A spare blocks until
+    activate_spare(), and then starts like a member with an empty disk. If any node calls
+    registered_as() or is a proxy, start() must call this on every node."""
     path = SHARED_DIR / f"part-{NODE}"
     if not path.exists():
         if role == "spare":
@@ -31,7 +31,7 @@ def register_as(role: str) -> None:
 
 
 def registered_as(*roles: str) -> list[str]:
-    """Returns the nodes that have given one of these words to register_as(). It waits for all."""
+    """Waits until all nodes have registered, and returns those with one of `roles`."""
     registered = {node: wait_until((SHARED_DIR / f"part-{node}").read_text) or "" for node in NODES}
     return [node for node in NODES if registered[node].strip() in roles]
 
@@ -46,14 +46,14 @@ def require_spare() -> None:
 
 
 def activate_spare() -> None:
-    """The beginning of the action `join`: lets the server of a spare start."""
+    """Lets a spare's server start. Call it at the start of a `join` action."""
     require_spare()
     START_REQUESTED.set()
     SPARE.clear()
 
 
 def become_spare() -> None:
-    """The end of the action `leave`: stops the server until activate_spare()."""
+    """Stops the server until activate_spare(). Call it at the end of a `leave` action."""
     if SPARE:
         raise Refused(f"{NODE} is a spare already")
     stop_server()
@@ -61,7 +61,7 @@ def become_spare() -> None:
 
 
 def require_same_settings(settings: Mapping[str, object]) -> None:
-    """For `start`: raises UsageError unless all nodes begin with these settings."""
+    """Raises UsageError unless all nodes first start with the same `settings`."""
     if WAS_READY:
         return
 
@@ -73,7 +73,7 @@ def require_same_settings(settings: Mapping[str, object]) -> None:
 
 
 def choose_successor(eligible: Iterable[str], target: str | None) -> str:
-    """For `resign`: returns the target, or else the first of the nodes that can take over."""
+    """Returns `target`, or else the first eligible node. Raises Refused if there is no match."""
     eligible = list(eligible)
     if target and target not in eligible:
         raise Refused(f"{target} is not able to take over")

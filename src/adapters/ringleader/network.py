@@ -1,4 +1,4 @@
-"""Connections that are kept while all goes well."""
+"""Persistent connections that reconnect after an error."""
 
 import socket
 from collections.abc import Callable, Iterable
@@ -10,10 +10,10 @@ C = TypeVar("C")
 
 
 class Reconnector(Generic[C]):
-    """A connection to one of several hosts: `with link as connection: ...`.
+    """A cached connection to one of several hosts: `with reconnector as connection: ...`.
 
-    connect(host) opens one, and a failure to do so is raised as Refused. After any exception the
-    connection is closed, and the next of the hosts has its turn."""
+    A failure in connect(host) is raised as Refused. After any exception the connection is closed,
+    and the next use tries the next host."""
 
     def __init__(self, connect: Callable[[str], C], hosts: Iterable[str]) -> None:
         self._connect = connect
@@ -22,7 +22,6 @@ class Reconnector(Generic[C]):
 
     @property
     def host(self) -> str:
-        """The one in use."""
         return self._hosts[0]
 
     def __enter__(self) -> C:

@@ -1,6 +1,6 @@
-"""The node on which this process runs, as ringleader describes it in the environment.
+"""The current node, as described by ringleader's environment variables.
 
-The verbs `describe`, `version`, `help` and `new` run on no node, and find these values empty.
+The verbs `describe`, `version`, `help` and `new` run outside any node, with empty values.
 """
 
 import os
@@ -11,31 +11,29 @@ from pathlib import Path
 
 from ringleader.errors import Refused, attempt
 
-NODE = os.getenv("NODE", "")  # its name, which is also its host name
+NODE = os.getenv("NODE", "")  # also the host name
 IP = os.getenv("IP", "")
 NUMBER = int(os.getenv("NUMBER", "0"))  # from 1
 KIND = os.getenv("KIND", "member")
 NODES = os.getenv("NODES", "").split()
 PEERS = os.getenv("PEERS", "").split()
-# The letters by which the command line names these nodes, and any that could follow them.
+# The command-line letters of the nodes, followed by the unused letters.
 LETTERS = "ABCDEFGHIJ"[min(ord(os.getenv("FIRST_NODE", "A")) - ord("A"), 9) :]
 MEMBERS = os.getenv("MEMBERS", "").split() or NODES  # the nodes of the kind `member`
 
-NODE_DIR = Path(os.getenv("NODE_DIR", "/nonexistent"))  # its disk, which outlasts a `kill`
-SHARED_DIR = Path(os.getenv("SHARED_DIR", "/nonexistent"))  # all see it; it outlasts a `wipe`
-RUN_DIR = Path("/run")  # lasts only while the node is up
+NODE_DIR = Path(os.getenv("NODE_DIR", "/nonexistent"))  # the node's disk; survives `kill`
+SHARED_DIR = Path(os.getenv("SHARED_DIR", "/nonexistent"))  # shared by all nodes; survives `wipe`
+RUN_DIR = Path("/run")  # cleared when the node goes down
 
 USE_SHORT_TIMEOUTS = os.getenv("TIMEOUTS") == "short"
-IS_SINGLE_NODE = len(NODES) == 1  # a store of one node
-IS_EXTERNAL_CLIENT = NODE == "outside"  # the client on a machine that is no node
-MEMBERS_LOCAL_FIRST = sorted(
-    MEMBERS, key=lambda member: member != NODE
-)  # the members, this one first
-CLIENT_HOSTS = [NODE] if NODE in MEMBERS else MEMBERS  # for a client that uses the server beside it
+IS_SINGLE_NODE = len(NODES) == 1
+IS_EXTERNAL_CLIENT = NODE == "outside"
+MEMBERS_LOCAL_FIRST = sorted(MEMBERS, key=lambda member: member != NODE)
+CLIENT_HOSTS = [NODE] if NODE in MEMBERS else MEMBERS  # the local server, if there is one
 
 
 class Marker:
-    """A fact that one verb leaves for others, as a file. It is true once it has been set."""
+    """A boolean shared between processes, stored as the existence of a file."""
 
     def __init__(self, name: str, folder: Path = SHARED_DIR) -> None:
         self.path = folder / name
@@ -51,8 +49,8 @@ class Marker:
         attempt(self.path.unlink)
 
 
-WAS_READY = Marker(f"ready-{NODE}")  # this node has reported a role, in this life or an earlier one
-SPARE = Marker(f"spare-{NODE}")  # this node is not part of the cluster now, and runs no server
+WAS_READY = Marker(f"ready-{NODE}")  # the node has reported a role, in any incarnation
+SPARE = Marker(f"spare-{NODE}")  # the node is outside the cluster and runs no server
 
 
 def address_of(node: str) -> str:
@@ -70,16 +68,16 @@ def log(text: str) -> None:
 
 
 def write_lines(path: Path, lines: Iterable[object]) -> None:
-    """Replaces a file as a whole, so that a full disk or a power loss leaves the old one."""
+    """Replaces a file atomically, so a full disk or power loss leaves the old content."""
     staging = path.with_name(f"{path.name}.new")
     staging.write_text("".join(f"{line}\n" for line in lines), "utf-8", "surrogateescape")
     staging.replace(path)
 
 
 def fence(action: str, node: str, delay_s: float = 0) -> str:
-    """Switches a node's power, if the system has `has_fencing`. The action is "off", "on", "reboot"
-    or "status". Returns "on" or "off" once that is done. With `delay_s` the device takes so long to
-    act, and does so even if this node has gone down meanwhile."""
+    """Switches a node's power, and returns the resulting state, "on" or "off". Requires
+    `has_fencing`. `action` is "off", "on", "reboot" or "status". The device acts after `delay_s`,
+    even if the calling node is down by then."""
     if "FENCE_SOCKET" not in os.environ:
         raise Refused("this system has no fencing")
 

@@ -1,4 +1,4 @@
-"""The words after a system's name on the command line."""
+"""Parses the arguments after a system's name on the command line."""
 
 from collections.abc import Iterable
 from typing import Any, Generic, Protocol, TypeVar
@@ -13,11 +13,11 @@ class _HasOptions(Protocol):
 
 
 class Option(Generic[T]):
-    """Declares an option NAME=VALUE of a system, as an attribute of its class. It is for what no
-    configuration file can say. On an instance, the attribute is the value, of the default's type.
+    """Declares a NAME=VALUE option as a class attribute of a system, for choices that no
+    configuration file covers. On an instance, the attribute is the value, with the default's type.
 
-    The name is that of the attribute, with dashes, unless `name` gives another. `choices` are the
-    words that are allowed beside the default."""
+    `name` defaults to the attribute's name with dashes. `choices` lists the allowed values other
+    than the default."""
 
     def __init__(
         self, default: T, help: str, *, choices: Iterable[str] = (), name: str = ""
@@ -65,5 +65,5 @@ def parse_words(words: Iterable[str]) -> dict[str, str]:
 
 
 def parse_flags(words: Iterable[str]) -> dict[str, str]:
-    """Is like parse_words(), for a program in Go: a flag has the value "true"."""
+    """Parses like parse_words(), but a bare flag is "true", as in Go programs."""
     return {name: value or "true" for name, value in parse_words(words).items()}

@@ -1,4 +1,4 @@
-"""Runs programs, and keeps a node's server running as a service manager would."""
+"""Finds and runs external programs."""
 
 import os
 import pwd
@@ -18,9 +18,9 @@ Process = subprocess.Popen[str]
 
 
 def run_program(*command: str | Path, reason: str = "", **keywords: Any) -> str:
-    """Runs a program, and returns what it has printed, to stderr too. If the program fails, raises
-    Failed with the first line that contains the text `reason`, or else with the last. Other
-    keywords are those of subprocess.run()."""
+    """Runs a program, and returns its combined stdout and stderr. On an error, raises Failed with
+    the first line that contains `reason`, or else the last line. `keywords` go to
+    subprocess.run()."""
     done = subprocess.run(
         command,
         stdout=subprocess.PIPE,
@@ -44,8 +44,8 @@ def require_program(program: str) -> Path:
 
 
 def unprivileged_prefix() -> list[str]:
-    """Returns the words to put before a command that refuses root. Root becomes `nobody` in a user
-    namespace, where its files are still its own. Anybody else stays who they are."""
+    """Returns a command prefix for programs that refuse to run as root, or [] if not root. It maps
+    root to `nobody` in a user namespace, which preserves file ownership."""
     if os.getuid() != 0:
         return []
     entry = pwd.getpwnam("nobody")
@@ -53,7 +53,7 @@ def unprivileged_prefix() -> list[str]:
 
 
 def write_launcher(path: Path, module: str) -> None:
-    """Writes a program that runs a module of this package."""
+    """Writes a shell script that runs a module of this package."""
     folder = shlex.quote(str(Path(__file__).parents[1]))
     python = shlex.join([sys.executable, "-m", module])
     write_lines(path, ["#!/bin/sh", f'cd {folder} && exec {python} "$@"'])

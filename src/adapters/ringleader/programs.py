@@ -1,4 +1,4 @@
-"""The options `programs` and `upgrade-to`, which choose the release that a node runs."""
+"""Implements the options `programs` and `upgrade-to`, which select a node's release."""
 
 import os
 import re
@@ -12,13 +12,12 @@ from ringleader.node import NODE, Marker
 _INSTALLED_PATH = os.getenv("PATH", "")
 _SUBFOLDERS = ("", "bin", "sbin")
 
-UPGRADED = Marker(f"upgraded-{NODE}")  # this node starts the programs of `upgrade-to`
+UPGRADED = Marker(f"upgraded-{NODE}")  # the node runs the `upgrade-to` programs
 
 
 def find_folders(option: str, value: str, names: Sequence[str]) -> list[Path]:
-    """Returns the absolute folders that an option's value stands for, which is a list like PATH.
-    Raises UsageError unless each entry, or its bin or sbin, holds one of the programs. Their names
-    may have wildcards."""
+    """Resolves a PATH-like option value to absolute folders. Raises UsageError unless each entry,
+    or its bin or sbin, contains a program that matches one of the globs in `names`."""
     folders = []
     for entry in value.split(":"):
         root = Path(os.path.abspath(os.path.expanduser(entry)))
@@ -37,19 +36,19 @@ def find_folders(option: str, value: str, names: Sequence[str]) -> list[Path]:
 
 
 def contains_program(folder: Path, name: str) -> bool:
-    """Tells whether a folder has a program, or a jar, that would be used in place of another."""
+    """Returns true if `folder` has an executable or jar that matches `name`."""
     files = filter(Path.is_file, folder.glob(name))
     return any(file.suffix == ".jar" or os.access(file, os.X_OK) for file in files)
 
 
 def find_selected(name: str) -> Path | None:
-    """Returns a program only if a folder of put_on_path() has it, and never an installed one."""
+    """Looks up a program only in the folders passed to put_on_path()."""
     path = shutil.which(name, path=os.environ["PATH"].removesuffix(_INSTALLED_PATH).rstrip(":"))
     return Path(path) if path else None
 
 
 def require_next_minor(old: str, new: str) -> None:
-    """A check_upgrade() for servers that work only beside the minor release before their own."""
+    """Implements check_upgrade() for servers that must upgrade one minor release at a time."""
     before, after = ([*map(int, re.findall(r"\d+", version)[:2])] for version in (old, new))
     if after < before:
         raise UsageError(f"{new} is older than {old}, and a downgrade needs more than a restart")
@@ -58,5 +57,5 @@ def require_next_minor(old: str, new: str) -> None:
 
 
 def put_on_path(folders: Sequence[Path]) -> None:
-    """Makes these folders come before the installed programs, for this process and its children."""
+    """Prepends `folders` to the original PATH, for this process and its children."""
     os.environ["PATH"] = ":".join([*map(str, folders), _INSTALLED_PATH])

@@ -1,4 +1,4 @@
-"""HAProxy, which runs on the nodes of the kind `proxy`: with our file, or with the user's."""
+"""Runs HAProxy on `proxy` nodes, with a generated or user-supplied configuration."""
 
 import csv
 import re
@@ -55,7 +55,7 @@ def _server(*options: str, on_start: Callable[[Process], object] | None = None) 
 
 
 def _is_listening(port: int) -> bool:
-    """It looks for the socket, because a connection would reach a member."""
+    """Checks for a listening socket without connecting, which would reach a member."""
     return f":{port:04X} 00000000:0000 0A" in Path("/proc/net/tcp").read_text()
 
 
@@ -64,11 +64,11 @@ class Proxy:
     """Sends clients to the first member that passes a health check."""
 
     port: int
-    check: Sequence[str] = ()  # lines of haproxy.cfg; without any, connecting is enough
-    check_port: int | None = None  # if that is not the port
+    check: Sequence[str] = ()  # haproxy.cfg lines; the default is a TCP connect check
+    check_port: int | None = None  # defaults to `port`
     mode: str = "tcp"
-    # For the user's file: a regular expression for a check that marks a backend as this system's,
-    # whatever the ports of its servers are.
+    # A regular expression that identifies this system's backends in a user's file by their health
+    # check, regardless of port.
     check_pattern: str = ""
     sentinel_port: int | None = None
 
@@ -105,10 +105,10 @@ class Proxy:
 
 
 class UserProxy:
-    """Runs the files of --config that are a haproxy.cfg, in place of a system's Proxy.
+    """Runs the user's haproxy.cfg files instead of the system's Proxy.
 
-    `names_of` returns the names and hosts by which the user's other files know a node. The
-    constructor raises UsageError."""
+    `names_of` returns a node's names and hosts in the user's other files. The constructor raises
+    UsageError."""
 
     def __init__(
         self,
@@ -138,17 +138,17 @@ class UserProxy:
 
     @property
     def _config(self) -> HaproxyConfig:
-        """That of this node."""
+        """Returns this node's configuration."""
         local = (item for item in self.configs if NODES.index(NODE) in item.file.nodes)
         return next(local, None) or next(item for item in self.configs if not item.file.nodes)
 
     def preview(self) -> list[list[Line]]:
-        """Returns each file as it would run on any cluster, and records its changes."""
+        """Renders each file for a placeholder cluster, and records the changes."""
         members = {f"127.0.1.{number}": () for number in range(len(LETTERS))}
         return [config.render(members, ()) for config in self.configs]
 
     def validate(self) -> None:
-        """Raises UsageError with HAProxy's message if that rejects a file. It needs no node."""
+        """Raises UsageError if HAProxy rejects a file. Works outside a node."""
         _require_haproxy()
         for config, lines in zip(self.configs, self.preview(), strict=True):
             done = subprocess.run(
@@ -175,13 +175,13 @@ class UserProxy:
         return _is_listening(self.port)
 
     def is_ready(self) -> bool:
-        """HAProxy takes each server for healthy until its first check. A client that connected so
-        early could stay with a replica, which has nothing to do with a failover."""
+        """Returns true after the first health checks. Until then HAProxy considers all servers
+        healthy, and a client could get stuck on a replica."""
         is_checked = not any(item["check_status"].endswith("INI") for item in _statistics())
         return is_checked and any(item["status"] in ("UP", "no check") for item in self._servers())
 
     def _servers(self) -> list[dict[str, str]]:
-        """Returns the statistics of the servers that can get the writes."""
+        """Returns the statistics of the servers in the write backends."""
         return [item for item in _statistics() if item["# pxname"] in self._config.entry_backends]
 
     def _require_passing_check(self, process: Process) -> None:
@@ -208,7 +208,7 @@ class UserProxy:
 
 
 def _statistics() -> list[dict[str, str]]:
-    """Asks the running HAProxy about each server that is not disabled."""
+    """Returns HAProxy's statistics for each enabled server."""
     with socket.socket(socket.AF_UNIX) as control:
         control.settimeout(5)
         control.connect(str(_SOCKET))
@@ -222,7 +222,7 @@ def _render_text(lines: Sequence[Line]) -> list[str]:
 
 
 def _validation_error(file: ConfigFile, lines: Sequence[Line], errors: str) -> UsageError:
-    """Returns HAProxy's first complaint, with the line numbers of the user's file."""
+    """Returns HAProxy's first error, with the line numbers of the user's file."""
     numbers = dict(enumerate((line.number for line in lines), len(_GLOBAL) + 1))
     alert = re.search(r"\[ALERT\].*? : (?:config : )?(?:parsing )?(.+)", errors)
     message = re.sub(
@@ -240,13 +240,13 @@ def _port_file(node: str) -> Path:
 
 
 def port_of(host: str, default: int) -> int:
-    """Returns the port for a client of this host, which is another if the user's proxy says so."""
+    """Returns the client port of `host`: `default`, unless the host runs a user's proxy."""
     is_proxy = host in NODES and host not in MEMBERS
     return int(attempt(_port_file(host).read_text) or default) if is_proxy else default
 
 
 def proxies() -> list[str]:
-    """Returns the proxies through which this client goes. One beside a member uses none."""
+    """Returns the proxies that this client uses. A client on a member uses none."""
     if NODE in MEMBERS:
         return []
     return [node for node in registered_as("proxy") if IS_EXTERNAL_CLIENT or node == NODE]

@@ -17,7 +17,7 @@ from ringleader.node import NODE_DIR, RUN_DIR, SPARE, WAS_READY, Marker, log, wr
 from ringleader.process import Command, Process
 from ringleader.settings import redact_values
 
-# Whether a server is started again after this exit status, by the values of systemd's Restart=.
+# Whether to restart after an exit status, for each value of systemd's Restart=.
 RESTART_RULES: dict[str, Callable[[int], bool]] = {
     "no": lambda status: False,
     "on-abort": lambda status: status > 128,
@@ -28,11 +28,11 @@ RESTART_RULES: dict[str, Callable[[int], bool]] = {
 START_REQUESTED = Marker("server-wanted", RUN_DIR)
 _EXITED = Marker("server-exited", RUN_DIR)
 _REPLACED = Marker("server-replaced", RUN_DIR)
-_STOPPED = Marker("server-stopped", RUN_DIR)  # ringleader sets it from `stop-server` to `revive`
+_STOPPED = Marker("server-stopped", RUN_DIR)  # set by ringleader from `stop-server` until `revive`
 _PID_FILE = RUN_DIR / "server.pid"
 _EXIT_FILE = RUN_DIR / "server.exit"
 
-# How servers mark the line that explains an exit, the most telling first.
+# Patterns for the log line that explains an exit, most specific first.
 _FATAL_PATTERNS = (
     r'(?i:\b(fatal|panic|critical)[]:" ])| C \| |"s":"F"|\[FTL]',
     r'(?i)\berror[]:" ]',
@@ -41,7 +41,7 @@ _LOG_TAIL_BYTES = 64 * 1024
 
 
 def _exit_status(process: Process) -> int:
-    """Waits for it, and returns the number that a shell would report."""
+    """Waits for `process`, and returns its status as a shell would report it."""
     status = process.wait()
     return status if status >= 0 else 128 - status
 
@@ -51,7 +51,7 @@ def _log_size() -> int:
 
 
 def _log_since(offset: int) -> str:
-    """Returns the end of the node's log, or nothing if that is not a file."""
+    """Returns the tail of the node's log after `offset`, or "" if the log is not a file."""
     if _log_size() <= offset:
         return ""
     with Path("/proc/self/fd/2").open("rb") as file:
@@ -65,12 +65,12 @@ def fatal_line(text: str) -> str:
     found = (line for mark in _FATAL_PATTERNS for line in lines[::-1] if re.search(mark, line))
     line = re.sub(r"^\d{4}[-/\d]+[ T]+[\d:.,]+Z? +", "", next(found, lines[-1] if lines else ""))
 
-    # A structured line begins with fields that would crowd out its message.
+    # Reduce a JSON line to its message.
     return ": ".join(re.findall(r'"(?:msg|error)":"((?:[^"\\]|\\.)*)"', line)) or line
 
 
 def raise_config_error(pattern: str, text: str, settings: Mapping[str, Any] | None = None) -> None:
-    """Raises UsageError if a server's words match the pattern. See Server.refusal."""
+    """Raises UsageError if `text` matches `pattern`. See Server.config_error."""
     if match := re.search(pattern, text):
         message = ": ".join(filter(None, match.groups())) or match[0]
         raise UsageError(redact_values(message, settings or {})) from None
@@ -90,19 +90,19 @@ def _disk_works() -> bool:
 
 @dataclass
 class Server:
-    """The process that a node runs. `System.start()` ends in `return Server(...).run()`."""
+    """A node's server process. `System.start()` ends with `return Server(...).run()`."""
 
-    command: Command | Callable[[], Command]  # a function is asked before each start
-    restart: str = "no"  # one of RESTART_RULES; a restart comes after a second
-    autostart: bool = True  # if not, it is `exited` until start_server()
-    final_statuses: Sequence[int] = ()  # no restart follows these, as by RestartPreventExitStatus=
-    stop_signal: int | None = None  # if SIGTERM is not what shuts it down
-    # A regular expression for the words with which it refuses its configuration, if these are not
-    # the last line that it prints. Of the first match, the groups are told, or else the whole.
+    command: Command | Callable[[], Command]  # a callable is evaluated before each start
+    restart: str = "no"  # a key of RESTART_RULES; restarts are delayed by 1 s
+    autostart: bool = True  # if false, the node is `exited` until start_server()
+    final_statuses: Sequence[int] = ()  # like systemd's RestartPreventExitStatus=
+    stop_signal: int | None = None  # the shutdown signal, if not SIGTERM
+    # A regular expression for configuration errors that are not the server's last output line. The
+    # first match is reported: its groups, or else all of it.
     config_error: str = ""
-    settings: Mapping[str, Any] = field(default_factory=dict)  # a refusal quotes none of these
+    settings: Mapping[str, Any] = field(default_factory=dict)  # values to redact from errors
     on_start: Callable[[Process], object] | None = None
-    on_line: Callable[[str], object] | None = None  # is called in another thread
+    on_line: Callable[[str], object] | None = None  # called in another thread
     on_exit: Callable[[], object] | None = None
     popen: dict[str, Any] = field(default_factory=dict)  # keywords of subprocess.Popen()
 
@@ -112,11 +112,11 @@ class Server:
         self._first_lines: list[str] = []
 
     def run(self) -> int:
-        """Returns the server's exit status once the node has been shut down.
+        """Runs the server until the node shuts down, and returns its exit status.
 
-        A server that exits before the node was ever ready has a wrong configuration, and this ends
-        at once. So it does if the disk fails or is full, and the node is then down until `revive`.
-        Otherwise the node stays up with the role `exited`, until a restart or start_server()."""
+        Returns early if the server exits before the node was ever ready (a configuration error), or
+        with a failed or full disk (the node is then down until `revive`). After any other exit, the
+        node has the role `exited` until a restart or start_server()."""
         signal.signal(signal.SIGTERM, self._stop)
         if not self.autostart:
             _EXITED.set()
@@ -138,7 +138,7 @@ class Server:
             was_requested = status in (0, 128 + signal.SIGKILL, 128 + signal.SIGTERM)
             reason = "" if was_requested else fatal_line(attempt(_log_since, log_offset) or "")
             if not _disk_works():
-                log(reason)  # ringleader quotes the last line of a node that has ended
+                log(reason)  # ringleader quotes an exited node's last line
                 return status
 
             write_lines(_EXIT_FILE, [f"exited status={status} {reason}"])
@@ -152,7 +152,7 @@ class Server:
         wait_until(lambda: self._is_stopping or condition(), timeout_s)
 
     def _stop(self, *_: object) -> None:
-        """Without a stop signal, the server is in our process group, and has got SIGTERM too."""
+        """Handles SIGTERM. Without `stop_signal`, the server shares our process group's signal."""
         self._is_stopping = True
         if self.stop_signal and self._process:
             self._process.send_signal(self.stop_signal)
@@ -195,23 +195,22 @@ class Server:
 
 
 def has_exited() -> bool:
-    """Tells whether this node's Server is down, and run_manager() has not replaced it."""
+    """Returns true if this node's Server is down and run_manager() has not replaced it."""
     return bool(_EXITED) and not _REPLACED
 
 
 def exit_report() -> str | None:
-    """Returns the line for the verb `state` if has_exited(), with the status and the reason."""
+    """Returns the `state` line with the exit status and reason, or None unless has_exited()."""
     return _EXIT_FILE.read_text().strip() if has_exited() else None
 
 
 def server_pid() -> int:
-    """Returns the process of this node's Server, or the one that has replaced it."""
+    """Returns the PID of this node's Server or its replacement."""
     return int(_PID_FILE.read_text())
 
 
 def stop_server(limit_s: float = 90) -> None:
-    """Sends SIGTERM to this node's Server if it runs, and waits for its end. As under systemd, one
-    that has not ended within the limit gets SIGKILL."""
+    """Stops this node's Server with SIGTERM, and with SIGKILL after `limit_s`, like systemd."""
     if not has_exited():
         os.kill(server_pid(), signal.SIGTERM)
     if wait_until(has_exited, limit_s):
@@ -224,7 +223,7 @@ def stop_server(limit_s: float = 90) -> None:
 
 
 def start_server() -> None:
-    """Starts this node's Server again, now or as soon as it has exited."""
+    """Starts this node's Server, immediately or as soon as it has exited."""
     START_REQUESTED.set()
     if not wait_until(lambda: not START_REQUESTED, 30):
         START_REQUESTED.clear()
@@ -236,11 +235,11 @@ def run_manager(
     on_start: Callable[[Process], object] | None = None,
     replaces_server: bool = False,
 ) -> int:
-    """For `System.restart_manager()`: runs the command until it ends, and returns its exit status.
+    """Runs `command` for System.restart_manager(), and returns its exit status.
 
-    Say `replaces_server` if it is the command of this node's Server, as Patroni is. has_exited()
-    and server_pid() then speak of it, and a shutdown of the node waits for it."""
-    signal.signal(signal.SIGTERM, lambda *_: None)  # the command gets it, too
+    Set `replaces_server` if it is also the Server's command, as with Patroni. has_exited() and
+    server_pid() then refer to the new process, and a node shutdown waits for it."""
+    signal.signal(signal.SIGTERM, lambda *_: None)  # the child also receives it
     manager = subprocess.Popen(command, text=True)
     if replaces_server:
         write_lines(_PID_FILE, [manager.pid])

@@ -10,7 +10,7 @@ _SECONDS = {"us": 1e-6, "ms": 1e-3, "s": 1, "sec": 1, "m": 60, "min": 60, "h": 3
 
 
 def flatten(settings: Mapping[str, Any], prefix: str = "") -> Tree:
-    """Returns nested settings by names with dots."""
+    """Flattens nested settings to dotted names."""
     result: Tree = {}
     for key, value in settings.items():
         name = f"{prefix}{key}"
@@ -19,8 +19,8 @@ def flatten(settings: Mapping[str, Any], prefix: str = "") -> Tree:
 
 
 def redact_values(message: str, settings: Mapping[str, Any]) -> str:
-    """Returns a server's message with the names of these settings in place of their values, where
-    these stand in quotes, in brackets, after a colon or an equals sign, or at the end."""
+    """Replaces setting values in a server's message with the settings' names. Matches values in
+    quotes or brackets, after a colon or equals sign, and at the end."""
     names: dict[str, list[str]] = {}
     for name, value in flatten(settings).items():
         if str(value):
@@ -38,7 +38,7 @@ def redact_values(message: str, settings: Mapping[str, Any]) -> str:
 
 
 def merge(*trees: Mapping[str, Any]) -> Tree:
-    """Returns all these nested settings in one. A later value wins."""
+    """Merges nested settings recursively. Later values win."""
     result: Tree = {}
     for tree in trees:
         for key, value in tree.items():
@@ -50,14 +50,14 @@ def merge(*trees: Mapping[str, Any]) -> Tree:
 
 
 def seconds(value: object, unit_s: float = 1) -> float:
-    """Returns a duration such as 1500ms or 1m30s in seconds. A bare number counts in `unit_s`.
-    Anything else is 0: it is left to the server to refuse it."""
+    """Converts a duration such as 1500ms or 1m30s to seconds. A bare number is in units of
+    `unit_s`. Invalid input yields 0, and is left for the server to reject."""
     parts = re.findall(r"(\d+(?:\.\d+)?)\s*([a-z]*)", str(value).lower())
     return sum(float(count) * (_SECONDS.get(unit, 0) if unit else unit_s) for count, unit in parts)
 
 
 def parse_value(text: str) -> Any:
-    """Returns a value that is JSON, such as 3 or true, parsed, and any other as it is."""
+    """Parses `text` as JSON, or returns it unchanged if that fails."""
     try:
         return json.loads(text)
     except ValueError:
@@ -65,12 +65,12 @@ def parse_value(text: str) -> Any:
 
 
 def pick(settings: Mapping[str, Any], names: Iterable[str]) -> dict[str, Any]:
-    """Returns the settings with these names, in the order of the names, as far as they exist."""
+    """Returns the settings listed in `names` that exist, in that order."""
     return {name: settings[name] for name in names if name in settings}
 
 
 def with_prefix(settings: Mapping[str, str], prefix: str) -> dict[str, str]:
-    """Returns the settings whose names begin with the prefix, without it."""
+    """Returns the settings that start with `prefix`, with the prefix removed."""
     return {
         name.removeprefix(prefix): value
         for name, value in settings.items()

@@ -1,4 +1,4 @@
-"""The base class of all systems."""
+"""The base class of all adapters."""
 
 import inspect
 from abc import ABC, abstractmethod
@@ -22,35 +22,35 @@ Action = TypeVar("Action", bound=Callable[..., str])
 
 
 def action(method: Action) -> Action:
-    """Offers a method to scenarios: `call stop-app A` runs stop_app() on the node A, and `resign`
-    is the switchover. A parameter `target` gets the second node of the call, which may be left out
-    if it has a default. The method returns a line that says what it has done, or raises a failure.
-    The first paragraph of its docstring is its help."""
+    """Exposes a method to scenarios: `call stop-app A` runs stop_app() on node A. `resign` is the
+    switchover. A `target` parameter receives the call's second node, which is optional if it has a
+    default. The method returns a one-line result or raises a failure. The first paragraph of its
+    docstring is its help text."""
     vars(method)["is_action"] = True
     return method
 
 
 @dataclass(frozen=True)
 class Role:
-    """What a node says of itself."""
+    """A node's self-reported role."""
 
-    name: str  # leader, follower, candidate, or a word of the system's own
+    name: str  # leader, follower, candidate, or a system-specific word
     term: int | str | None = None
-    leader: str | None = None  # the name or address of the node that it follows
-    voters: Sequence[str] = ()  # if they are not those with which the cluster began
+    leader: str | None = None  # name or address of the node that it follows
+    voters: Sequence[str] = ()  # only if they differ from the initial voters
 
     def __str__(self) -> str:
         line = f"{self.name} {'-' if self.term is None else self.term}"
-        if self.leader:  # any third word would say that this system's followers name their leader
+        if self.leader:  # no placeholder: any third word means that followers report their leader
             line += f" {self.leader}"
         return f"{line} voters={','.join(self.voters)}" if self.voters else line
 
 
 @dataclass(frozen=True)
 class Cost:
-    """What one node uses, with its clients. It decides how many clusters run at once."""
+    """Resource use of one node and its clients. Limits how many clusters run concurrently."""
 
-    millicores: int  # on average over a row of `survey`, including the start
+    millicores: int  # average over a `survey` row, including startup
     memory_mib: int
     disk_mib: int
 
@@ -60,75 +60,76 @@ class Cost:
 
 @dataclass(frozen=True)
 class Advice:
-    """The advice that follows each kind of failure. That for applications is whole sentences.
+    """Advice to print after each kind of failure.
 
-    The rest is clauses, separated by "; ". To avoid recommending what is already in force, a
-    clause may end in conditions on read_settings() and configured_settings(), such as ` [fsync=off|no]`
-    or ` [fsync!=on]`. A setting that they do not report has the empty value."""
+    The app_* fields are full sentences. The others are clauses separated by "; ". A clause may end
+    in conditions on read_settings() and configured_settings(), such as ` [fsync=off|no]` or `
+    [fsync!=on]`, to avoid recommending a setting that is already in effect. Unreported settings are
+    empty."""
 
     lost_writes: str = ""
-    lost_on_restart: str = ""  # writes were lost although no other node took over
+    lost_on_restart: str = ""  # writes were lost without a failover
     split_brain: str = ""
     downtime: str = ""  # the dashboard shows each `setting` in it during a failover
-    app_blocked: str = ""  # one connection got no answer for most of the outage
+    app_blocked: str = ""  # a connection got no response for most of the outage
     # The next two apply only if no pooler or proxy is between the application and the nodes.
-    app_old_primary: str = ""  # it kept using a node that no longer leads; "" if any node serves
-    app_silent_node: str = ""  # it kept reconnecting to a node that does not answer, and no other
+    app_old_primary: str = ""  # the application kept using a former leader; "" if any node serves
+    app_silent_node: str = ""  # the application only retried one unresponsive node
 
 
 class System(ABC):
-    """A real system. The docstring of a subclass is its help.
+    """An adapter for a real system. A subclass's docstring is its help text.
 
-    Each verb has a process and so an instance of its own. __init__() is the place to parse the
-    files in `config`, and to change the attributes below where they depend on the options. It also
-    runs on no node, so it must change nothing outside the instance."""
+    Each verb runs in its own process, with its own instance. Use __init__() to parse the files in
+    `config` and to set attributes that depend on options. It also runs outside any node, so it must
+    have no side effects."""
 
     title: str
-    install = ""  # the command that installs it; programs are also sought in its `-p FOLDER`
-    libraries: Sequence[Library] = ()  # all that it needs
-    # The programs that decide its version. A folder of `programs` must hold at least one, and each
-    # that it holds must be used. See program_folders.
+    install = ""  # the install command; its `-p FOLDER` is also searched for programs
+    libraries: Sequence[Library] = ()  # required Python modules
+    # The programs that determine the version. A `programs` folder must contain at least one, and
+    # the adapter must use each one that it contains. See program_folders.
     program_names: Sequence[str] = ()
-    config_kinds: Sequence[FileKind] = ()  # that --config takes; the first that matches applies
-    settings: Mapping[str, object] = {}  # as if they were given on the command line
+    config_kinds: Sequence[FileKind] = ()  # formats for --config; the first match applies
+    settings: Mapping[str, object] = {}  # treated like command-line settings
     advice = Advice()
 
-    # Where the system's manual requires an operator: the action for each fault of `survey`, as in
-    # {"wipe": "replace"}. It runs right after the repair, on each node that the fault targeted.
+    # Operator actions that the system's manual requires, by `survey` fault, as in {"wipe":
+    # "replace"}. Each runs on the targeted nodes right after the repair.
     procedures: Mapping[str, str] = {}
-    # Likewise, the action that runs on those nodes before the fault, if the procedure needs one.
+    # Actions that run on the targeted nodes before the fault.
     preparations: Mapping[str, str] = {}
 
-    # The shape of the cluster.
+    # Cluster topology.
     nodes = 3
     minimum_nodes = 2
-    store_nodes = ""  # the sizes that it can have as a store, the usual first: "1 3 5" or "1+"
-    kinds: Sequence[str] = ()  # of nodes that are no members: witness, monitor or arbiter
-    proxy: Proxy | None = None  # what a node of the kind `proxy` runs, unless the user gives a file
+    store_nodes = ""  # supported sizes as a store, default first: "1 3 5" or "1+"
+    kinds: Sequence[str] = ()  # non-member node kinds: witness, monitor or arbiter
+    proxy: Proxy | None = None  # default configuration of `proxy` nodes
     voters: Sequence[str] = ()  # if not all nodes vote
     has_many_leaders = False
-    quorum_kind = "majority"  # whose consent a leader needs; or "store", or "none"
+    quorum_kind = "majority"  # the consent that a leader needs: "majority", "store" or "none"
     preempts = False  # a preferred node takes the leadership back when it returns
-    has_durable_terms = True  # a Role's term never falls, and has one leader
-    overlap_s: float = 0  # how long two leaders may overlap, if that is to be limited
-    has_short_timeouts = True  # it heeds `node.USE_SHORT_TIMEOUTS`
+    has_durable_terms = True  # terms never decrease, and each has at most one leader
+    overlap_s: float = 0  # maximum time with two active leaders; 0 for no limit
+    has_short_timeouts = True  # the adapter honors node.USE_SHORT_TIMEOUTS
 
-    # For the dashboard's countdown, if all nodes wait a fixed time after the leader falls silent.
-    detector = ""  # who waits: "Sentinel"
+    # For the dashboard's countdown, if failure detection uses a fixed timeout.
+    detector = ""  # the detecting component, such as "Sentinel"
     detector_timeout = ""  # a key of read_settings(); a value without a unit is in milliseconds
 
-    # Its processes.
-    cost: Cost | None = None  # None: that of a small program
+    # Processes.
+    cost: Cost | None = None  # None assumes a small program
     # A label for the packets of each port. Applications connect to the first.
     ports: Mapping[int, str] = {}
-    server_pattern = ""  # a part of the server's command line, for `crash-server`
-    manager_pattern = ""  # likewise of the process that decides on failovers
+    server_pattern = ""  # substring of the server's command line, for `crash-server`
+    manager_pattern = ""  # substring of the failover manager's command line
     stop_signal = "SIGTERM"  # or SIGINT, for `stop-server`
     needs_root = False  # inside its sandbox
     has_fencing = False  # see node.fence()
 
-    # Its clients.
-    driver: Library | str = ""  # what client() uses, which is told beside each downtime
+    # Clients.
+    driver: Library | str = ""  # the driver that client() uses; reported with each downtime
     client_timeout_s: float = 1
     has_external_client = True
     has_lookup = False
@@ -139,8 +140,8 @@ class System(ABC):
     run_commands = Option(False, "keeps the commands in the files of --config")
 
     def __init__(self, words: Sequence[str] = ()) -> None:
-        """Takes the words after the system's name. Those that are no declared option are settings
-        of the server, and go into `overrides`. Raises UsageError."""
+        """Parses the arguments after the system's name. Arguments that are not declared options are
+        server settings, and go into `overrides`. Raises UsageError."""
         arguments = parse_words(words)
         for name, value in arguments.items():
             if find_secrets(name, value):
@@ -176,18 +177,17 @@ class System(ABC):
         return UserProxy(files, self.proxy, self.ports, self.config.names_of)
 
     def entry_port(self, default: int) -> int:
-        """Returns the port of {host} in variables(), which the user's proxy may have changed."""
+        """Returns the port of {host} in variables(): the user's proxy port, or else `default`."""
         return self.user_proxy.port if self.user_proxy else default
 
     def use_programs(self, upgraded: bool) -> None:
-        """Sets `program_folders` to those of `programs`, after those of `upgrade-to` if upgraded.
-        They come first on the PATH, so most systems need nothing else."""
+        """Sets `program_folders` from `programs`, preceded by `upgrade-to` if `upgraded`, and
+        prepends them to PATH."""
         self.program_folders = (self._new_folders if upgraded else []) + self._old_folders
         put_on_path(self.program_folders)
 
     def choose_program(self, *names: str) -> str:
-        """For a program with several names: returns the one that the first of `program_folders`
-        holds, or else the first name."""
+        """Returns the name found first in `program_folders`, or else the first of `names`."""
         found = (
             name
             for folder in self.program_folders
@@ -197,28 +197,29 @@ class System(ABC):
         return next(found, names[0])
 
     def list_defaults(self, names: Iterable[str], configured: Iterable[str] = ()) -> None:
-        """Tells a user who has given files that these settings have values of ours in place of the
-        server's defaults, unless they are among `given`. It is for all that bear on the cluster."""
+        """Reports that the adapter overrides the server's defaults for `names`, except those in
+        `configured`. Has no effect without --config. Use it for all settings that affect the
+        cluster."""
         changed = (change.name for file in self.config_files for change in file.changes)
         known = {*configured, *changed, *self.overrides}
         for name in names:
             if self.config_files and name not in known:
                 self.config_files[0].mark_replaced(name, Reason.UNSET)
 
-    # ---- on no node ----
+    # ---- called outside any node ----
 
     @abstractmethod
     def version(self) -> str:
-        """Returns a line such as "Redis 7.0.15", for the programs that would be started. A failure
-        means that it is not installed."""
+        """Returns the version of the selected programs, such as "Redis 7.0.15". A failure means
+        that the system is not installed."""
 
     def check_upgrade(self, old: str, new: str) -> None:
         """Raises UsageError if going from one version() to another needs more than a restart."""
         return
 
     def failover_s(self) -> float:
-        """Returns about how long a failover takes. It is called again on each running node, with
-        the result of read_settings() in `effective_settings`, which wins over what the server was given."""
+        """Returns the approximate failover time. Called again on each running node, with
+        read_settings() in `effective_settings`, which takes precedence over the configuration."""
         return 10
 
     def retry_s(self) -> float:
@@ -227,18 +228,18 @@ class System(ABC):
         return 0
 
     def variables(self) -> Mapping[str, str]:
-        """Returns the environment in which an application or service finds the system. {host} is
-        one node or the proxy, {hosts} and {hosts:PORT} are all, and {shared} is SHARED_DIR."""
+        """Returns the environment variables for applications and services. {host} expands to one
+        node or the proxy, {hosts} and {hosts:PORT} to all nodes, and {shared} to SHARED_DIR."""
         return {}
 
     def cluster_variables(self) -> Mapping[str, str]:
-        """Returns what is added to these, or replaces them, if there are several nodes."""
+        """Returns additions to, or overrides of, variables() for multi-node clusters."""
         return {}
 
-    # ---- on a node ----
+    # ---- called on a node ----
 
     def check_options(self) -> None:
-        """Raises UsageError if the options do not suit this node. It also runs before start()."""
+        """Raises UsageError if the options are invalid for this node. Also runs before start()."""
         return
 
     @abstractmethod
@@ -247,46 +248,45 @@ class System(ABC):
 
     @abstractmethod
     def role(self) -> Role | None:
-        """Asks this node's server, five times a second. None or a failure means `unknown`."""
+        """Returns this node's role; polled five times a second. None or a failure is `unknown`."""
 
     def can_fail_over(self) -> bool:
-        """Tells whether this node's part of the cluster is complete. It is `starting` until then,
-        unless it is killed first."""
+        """Returns true once this node is ready for a failover. Until then it is `starting`, unless
+        it is killed first."""
         return True
 
     def holds_data(self) -> bool:
-        """Tells whether this member should have our clients' writes. One of another shard need not.
-        The answer must not depend on its health."""
+        """Returns true if this member should have our clients' writes, regardless of its health. A
+        member of another shard returns false."""
         return True
 
     def read_local(self) -> Iterable[int]:
-        """Returns the numbers in this member's own copy, each as often as it is stored, to be
-        compared with the leader's. The request must not be forwarded to another member."""
+        """Returns the numbers in this member's local copy, with duplicates, for comparison with the
+        leader's. The request must not be forwarded to another member."""
         raise NotImplementedError
 
     def check_replication(self) -> None:
-        """Replaces read_local() in a system without local reads. Raises a failure with the reason
-        unless the system's own replication status shows that this member has caught up."""
+        """Raises a failure unless the system's replication status shows that this member has caught
+        up. Override it instead of read_local() if the system has no local reads."""
         raise NotImplementedError
 
     def client(self) -> Client:
-        """Without this method, nothing is written to the system."""
+        """Returns a test client. If not overridden, nothing is written to the system."""
         raise NotImplementedError
 
     def running_version(self) -> str:
-        """Asks this node's server for its version, in the form of version(). The default is for
-        servers that cannot be asked."""
+        """Returns the running server's version, in the format of version()."""
         return self.version()
 
     def read_settings(self) -> Mapping[str, object]:
-        """Asks this node for the settings that bear on a failover. It runs on every node but a
-        proxy or a spare, once the cluster has formed, and each difference between them is reported.
-        So it should omit what is merely a node's identity or role."""
+        """Queries this node's failover-related settings. Runs on every node except proxies and
+        spares once the cluster has formed. Differences between nodes are reported, so omit a node's
+        identity and role."""
         return {}
 
     def configured_settings(self) -> Mapping[str, object]:
-        """Returns such settings as the server was given them, in the units of read_settings(). One
-        that is not read is reported as not confirmed, and one that differs as overridden."""
+        """Returns the configured settings, in the units of read_settings(). Those missing from
+        read_settings() are reported as not confirmed, and those that differ as overridden."""
         return {}
 
     def before_start(self) -> None:
@@ -298,26 +298,26 @@ class System(ABC):
         return
 
     def restart_server(self) -> None:
-        """Carries out `revive` after `crash-server` or `stop-server`."""
+        """Implements `revive` after `crash-server` or `stop-server`."""
         if wait_until(has_exited, timeout_s=2):
             start_server()
 
     def restart_manager(self) -> int:
-        """Does the same for the manager. See server.run_manager()."""
+        """Implements `revive` for the failover manager. See server.run_manager()."""
         raise NotImplementedError
 
     @action
     def upgrade(self) -> str:
-        """Restarts the node with its data on the programs of `upgrade-to`."""
+        """Restarts the node on the `upgrade-to` programs, keeping its data."""
         return self._switch_programs(upgraded=True)
 
     @action
     def downgrade(self) -> str:
-        """Restarts an upgraded node with its data on the programs with which it began."""
+        """Restarts an upgraded node on its original programs, keeping its data."""
         return self._switch_programs(upgraded=False)
 
     def _switch_programs(self, upgraded: bool) -> str:
-        """ringleader restarts the node once one of these two actions has succeeded."""
+        """Selects the programs. ringleader restarts the node after the action succeeds."""
         old = self.version()
         if bool(UPGRADED) == upgraded:
             raise Refused(f"{NODE} already runs {old}")
@@ -328,11 +328,11 @@ class System(ABC):
         (UPGRADED.set if upgraded else UPGRADED.clear)()
         return f"it has restarted on {new}"
 
-    # ---- the class ----
+    # ---- introspection ----
 
     @classmethod
     def _attributes(cls) -> dict[str, Any]:
-        """Returns them in the order of their definitions, those of subclasses first."""
+        """Returns the class attributes in definition order, subclasses first."""
         names = (name for base in cls.__mro__ for name in vars(base))
         return {name: inspect.getattr_static(cls, name) for name in names}
 
@@ -351,5 +351,5 @@ class System(ABC):
 
     @classmethod
     def defines(cls, method: str) -> bool:
-        """Tells whether a subclass has replaced this method of System."""
+        """Returns true if a subclass overrides `method`."""
         return getattr(cls, method) is not getattr(System, method)

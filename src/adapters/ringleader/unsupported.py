@@ -1,6 +1,6 @@
-"""Recognizes the files that people give in place of a server's own configuration.
+"""Detects unsupported files, such as Compose files, that users pass instead of a server's own.
 
-They are not parsed: what an image, a chart or an operator makes of them depends on its release.
+They are not parsed, because their meaning depends on the release of the image, chart or operator.
 """
 
 import re
@@ -18,11 +18,11 @@ _KUBECTL = "kubectl exec POD --"
 @dataclass(frozen=True)
 class _Format:
     title: str
-    pattern: str  # for one line, or for the whole text if it begins with \A
-    shell: str  # the beginning of a command that runs inside its container
+    pattern: str  # matches a line, or the whole text if it starts with \A
+    shell: str  # command prefix for running inside the container
 
 
-# No server takes one of these, so they are rejected even if they also resemble its format.
+# No server reads these, so they are rejected even if they resemble its format.
 _DEPLOYMENTS = (
     _Format("a Compose file", r"^services:\s*(#.*)?$", _COMPOSE),
     _Format(
@@ -68,7 +68,7 @@ def is_deployment(file: ConfigFile) -> bool:
 
 
 def reject_pooler(file: ConfigFile) -> None:
-    """Raises UsageError for the file of a proxy that no node can run."""
+    """Raises UsageError for the configuration of a proxy other than HAProxy."""
     for title, pattern in _POOLERS.items():
         if re.search(pattern, file.text, re.MULTILINE):
             raise file.error(
@@ -78,8 +78,8 @@ def reject_pooler(file: ConfigFile) -> None:
 
 
 def rejection(file: ConfigFile, sources: Mapping[str, str]) -> UsageError:
-    """Returns the error for a file of none of the system's kinds. It quotes nothing from the file.
-    `sources` has the command that prints each kind in a container, by the kind's name."""
+    """Returns the error for an unsupported file, without quoting its content. `sources` maps each
+    supported file name to the command that prints it in a container."""
     expected = " or ".join(sources)
     found = _format_of(file, _DEPLOYMENTS + _OTHERS)
     problem = f"looks like {found.title}, not like" if found else "does not look like"

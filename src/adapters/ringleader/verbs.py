@@ -1,4 +1,4 @@
-"""Speaks to ringleader for a System: each verb's lines on stdin and stdout, and its exit status."""
+"""Implements the verb protocol between ringleader and a System: stdin, stdout and exit status."""
 
 import io
 import os
@@ -25,7 +25,7 @@ _BOOLEANS = {"yes": "1", "on": "1", "true": "1", "no": "0", "off": "0", "false":
 
 
 def report_roles(role: Callable[[], object], can_fail_over: Callable[[], bool]) -> NoReturn:
-    """In each of its lives, the node is `starting` until role() first answers."""
+    """Prints the role forever. Each incarnation is `starting` until role() first succeeds."""
     has_started = Marker(f"has-lived-{NODE}")
     is_complete = bool(has_started or WAS_READY)
     has_started.set()
@@ -43,8 +43,8 @@ def report_roles(role: Callable[[], object], can_fail_over: Callable[[], bool]) 
 
 
 def serve_writes(client: Client) -> None:
-    """The log gets each kind of failure once, until a write succeeds again."""
-    was_ready = bool(WAS_READY)  # while the cluster starts, failures are no news
+    """Writes each number from stdin. Logs each kind of failure once, until a write succeeds."""
+    was_ready = bool(WAS_READY)  # failures during startup are expected
     logged: set[str] = set()
 
     for line in sys.stdin:
@@ -92,7 +92,7 @@ def _setting_text(value: object) -> str:
 
 
 def is_overridden(configured: str, effective: str) -> bool:
-    """Tells whether two values certainly differ. Others may only be written in different ways."""
+    """Returns true if two values certainly differ, beyond their notation."""
     values = [_BOOLEANS.get(text.lower(), text.lower()) for text in (configured, effective)]
     if all(re.fullmatch(r"-?\d+(\.\d+)?", value) for value in values):
         return float(values[0]) != float(values[1])
@@ -127,7 +127,7 @@ def print_settings(system: System) -> None:
 
 
 def print_version(system: System) -> None:
-    """With `upgrade-to`, the version of those programs follows on a second line."""
+    """Prints the version, and on a second line that of the `upgrade-to` programs, if any."""
     for library in system.libraries:
         if not library.is_installed():
             raise Failed(f"{library.title} is missing")
@@ -153,8 +153,8 @@ def start(system: System) -> int:
 
 
 def choose_interpreter(system_class: type[System], words: Sequence[str]) -> None:
-    """If this Python lacks a library, hands over to one that has them all: that of the folder in
-    the system's `install` or of `programs`, or the one for the distribution's packages."""
+    """Re-executes with another Python if this one is missing a library. Tries the `install` prefix,
+    the `programs` folders, and the distribution's Python."""
     if all(library.is_installed() for library in system_class.libraries):
         return
 
@@ -171,7 +171,7 @@ def choose_interpreter(system_class: type[System], words: Sequence[str]) -> None
 
 
 def verb_handlers(system: System) -> dict[str, Callable[[], int | None]]:
-    """Returns the verbs that ringleader itself calls. Each returns an exit status, or None."""
+    """Returns the handlers of the built-in verbs. Each returns an exit status or None."""
     verbs: dict[str, Callable[[], int | None]] = {
         "describe": lambda: print(description.header(system)),
         "help": lambda: print(usage.help_text(system)),
@@ -213,8 +213,8 @@ def call(system: System, verb: str) -> int:
 
 
 def run(system_class: type[System], verb: str, words: Sequence[str]) -> int:
-    """Returns the exit status. If the verb fails, the last line on stderr says why."""
-    # The verbs of a node share its log. Unbuffered, a line would go there in several pieces.
+    """Runs a verb, and returns its exit status. On an error, the last stderr line is the reason."""
+    # A node's verbs share one log, so each line must be written in one piece.
     for stream in sys.stdout, sys.stderr:
         if isinstance(stream, io.TextIOWrapper):
             stream.reconfigure(write_through=False, line_buffering=True, errors="surrogateescape")

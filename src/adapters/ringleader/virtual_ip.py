@@ -19,7 +19,7 @@ SERVICE_CHECK = f"/bin/grep -q {_SOCKET} /proc/net/udp"  # service_runs() as a c
 
 
 def virtual_address(index: int) -> str:
-    """Returns the address that replaces one of the user's. That of index 0 is ADDRESS."""
+    """Returns the replacement for the user's virtual address at `index`. Index 0 is ADDRESS."""
     if index >= MAX_ADDRESSES:
         raise UsageError(f"there is room for only {MAX_ADDRESSES} virtual addresses")
     network, _, host = ADDRESS.rpartition(".")

@@ -1,5 +1,6 @@
-"""A program that stands for HAProxy or the like behind a moving address. It answers with the name
-of its node: to our clients by UDP, and to an application by HTTP."""
+"""A stand-in for the service behind a virtual IP, such as HAProxy. Replies with its node's name:
+over UDP to our clients, and over HTTP to applications.
+"""
 
 import os
 import socket

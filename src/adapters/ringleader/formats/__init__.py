@@ -1,1 +1,1 @@
-"""The readers of configuration files, each with the rules for what is changed in its files."""
+"""Configuration file parsers, with the rules for adapting each format to a test."""

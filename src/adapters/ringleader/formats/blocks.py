@@ -1,4 +1,4 @@
-"""Parses settings in nested braces: HCL 1 as Vault reads it, the format of NATS, and JSON."""
+"""Parses brace-nested settings: Vault's HCL 1, the NATS format, and JSON."""
 
 import json
 import re
@@ -22,12 +22,12 @@ _YAML_SECTION = re.compile(r"^[\w.-]+:[ \t]*\n(\s*#.*\n)*\s*(- |[\w.-]+:)", re.M
 
 
 class Bare(str):
-    """A value that stood without quotes, such as 8GB, true or $NAME."""
+    """An unquoted value, such as 8GB, true or $NAME."""
 
 
 class Block(list[tuple[str, Any]]):
-    """Names, which may repeat, with their values: a Block, a list or a str.
-    `name "label" { ... }` is the same as `name { label { ... } }`."""
+    """Pairs of a name, which may repeat, and a Block, list or str. `name "label" { ... }` is
+    equivalent to `name { label { ... } }`."""
 
 
 class _Parser:
@@ -44,7 +44,7 @@ class _Parser:
         return match
 
     def _accept(self, sign: str) -> bool:
-        """Takes the sign if it comes next. "" is the end of the file."""
+        """Consumes `sign` if it is next. "" matches the end of the file."""
         self._consume(_GAP)
         is_next = self._file.text[self._position : self._position + 1] == sign
         self._position += len(sign) * is_next
@@ -89,7 +89,7 @@ class _Parser:
 
 
 def _top_level_names(text: str) -> Iterator[str]:
-    """Unlike the parser, it goes on after a syntax error."""
+    """Yields the top-level names. Unlike the parser, tolerates syntax errors."""
     depth, expects_name = 0, True
     for token in _TOKEN.findall(re.sub(r"\A\s*\{", "", text)):
         depth += (token in "{[") - (token in "}]")
@@ -102,8 +102,8 @@ def _top_level_names(text: str) -> Iterator[str]:
 
 
 def has_settings(file: ConfigFile, distinctive: str, common: str) -> bool:
-    """Recognizes a file by the names at its top level, given as regular expressions: it has one of
-    a program's `own`, or mostly such that are `common` to it and others. Variables do not count."""
+    """Returns true if a top-level name matches the regular expression `distinctive`, or most match
+    `common`. Variables are ignored."""
     names = [name for name in _top_level_names(file.text) if f"${name}" not in file.text]
     known = [name for name in names if re.fullmatch(common, name, re.IGNORECASE)]
     others = [name for name in names if name not in known and not name.isupper()]

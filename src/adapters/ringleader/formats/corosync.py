@@ -32,15 +32,15 @@ RULES = Rules(
 
 @dataclass
 class Corosync:
-    """What is kept of a user's file."""
+    """The accepted settings of a user's file."""
 
     settings: Settings = field(default_factory=dict)
-    nodes: list[Settings] = field(default_factory=list)  # the settings of each in the nodelist
-    names: list[str] = field(default_factory=list)  # theirs for these nodes
+    nodes: list[Settings] = field(default_factory=list)  # one per nodelist entry
+    names: list[str] = field(default_factory=list)  # the original node names
 
 
 def _sections(file: ConfigFile) -> list[tuple[str, Settings]]:
-    """Returns each section's own settings, with a prefix such as "totem.interface."."""
+    """Returns each section's prefix, such as "totem.interface.", and its direct settings."""
     sections: list[tuple[str, Settings]] = [("", {})]
     opened = sections.copy()
 
@@ -80,7 +80,7 @@ def read(file: ConfigFile) -> Corosync:
 
 
 def lines(settings: Mapping[str, object]) -> Iterator[str]:
-    """Yields the lines of a file. Sections of the same name are told apart as in `node#1`."""
+    """Yields the lines of a file. A suffix such as `node#1` separates same-named sections."""
     for section, names in groupby(sorted(settings), lambda name: name.partition(".")[0]):
         if section in settings:
             yield f"{section}: {settings[section]}"
@@ -91,13 +91,13 @@ def lines(settings: Mapping[str, object]) -> Iterator[str]:
 
 
 def _address(file: ConfigFile) -> dict[str, str]:
-    """Only the files of Corosync 1 and 2 can show their node. Later ones are the same on all."""
+    """Only Corosync 1 and 2 have node-specific files."""
     hosts = (settings.get("bindnetaddr") for _, settings in _sections(file))
     return {"bindnetaddr": " ".join(filter(None, map(specific_host, hosts)))}
 
 
 def _members(file: ConfigFile) -> list[Member]:
-    """A list of one node is the package's example."""
+    """Ignores a single-node list, which is the package's example."""
     sections = _sections(file)
     count = sum(prefix == "nodelist.node." for prefix, _ in sections)
     has_device = any(prefix == "quorum.device." and settings for prefix, settings in sections)

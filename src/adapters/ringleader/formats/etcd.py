@@ -1,4 +1,4 @@
-"""etcd's YAML, and its file of variables."""
+"""Parses etcd's YAML and environment files."""
 
 import re
 import shlex
@@ -33,14 +33,14 @@ RULES = Rules(
 PEER_URLS = "initial-advertise-peer-urls"
 
 _FLAG_VARIABLES = ("DAEMON_ARGS", "ETCD_OPTS")
-# etcd ignores names that it does not know, and so would accept the file of any program.
+# etcd ignores unknown names, so it would accept any program's file.
 _DISTINCTIVE_NAME = re.compile(
     r"(listen|initial|advertise|snapshot|quota|auto-compaction|backend|grpc-keepalive|peer"
     r"|experimental|discovery)-[a-z-]+|(data|wal)-dir|client-(transport-security|cert-auth)"
     r"|max-(snapshots|wals|request-bytes|txn-ops|learners)|enable-(v2|pprof|grpc-gateway)"
     r"|strict-reconfig-check|unsafe-no-fsync|force-new-cluster|" + "|".join(ELECTION_SETTINGS)
 )
-# Other programs have these as well.
+# Names that other programs use too.
 _COMMON_NAME = re.compile(
     r"name|debug|logger|log-(level|outputs?)|metrics|discovery|auth-token|auto-tls|feature-gates"
     r"|(cert|key|trusted-ca|config)-file|cipher-suites"
@@ -52,7 +52,7 @@ def _flag_of(variable: str) -> str:
 
 
 def _is_environment(file: ConfigFile) -> bool:
-    """A variable such as ETCD_IMAGE is only for Compose, so it does not count."""
+    """Ignores variables such as ETCD_IMAGE, which are only for Compose."""
     names = re.findall(r"(?m)^[ \t]*(?:export +)?(ETCD_\w+|DAEMON_ARGS) *=", file.text)
     flags = map(_flag_of, names)
     is_known = any(
@@ -73,7 +73,7 @@ def _is_yaml(file: ConfigFile) -> bool:
 
 def _variables(file: ConfigFile) -> dict[str, str]:
     def joined(lines: re.Match[str]) -> str:
-        """The following lines keep their numbers."""
+        """Joins continuation lines, and preserves later line numbers."""
         return lines[0].replace("\\\n", "") + "\n" * lines[0].count("\n")
 
     text = re.sub(r"(?m)^(?![ \t]*[#;])(?:.*\\\n)+.*", joined, file.text)
@@ -90,7 +90,7 @@ def _variables(file: ConfigFile) -> dict[str, str]:
 
 
 def _parse_environment(file: ConfigFile) -> Tree:
-    """Returns the settings by the names of their flags."""
+    """Returns the settings by flag name."""
     settings: Tree = {}
     for name, value in _variables(file).items():
         if name in _FLAG_VARIABLES:
@@ -144,7 +144,7 @@ def _address(settings: Tree) -> dict[str, str]:
 
 
 def _members(settings: Tree) -> list[Member]:
-    """A name repeats for each further URL of its member. A variable may stand for many entries."""
+    """Parses initial-cluster. A name repeats for each URL; a variable may hide any entries."""
     entries = str(settings.get("initial-cluster", "")).strip(", \n").split(",")
     if not all("=" in entry for entry in entries):
         return []

@@ -1,4 +1,4 @@
-"""Reads keepalived.conf, and fits it to our nodes."""
+"""Parses keepalived.conf and adapts it to the test nodes."""
 
 from __future__ import annotations
 
@@ -46,12 +46,12 @@ _TOP_BLOCK = re.compile(
     re.MULTILINE,
 )
 _SOURCES = ("unicast_src_ip", "mcast_src_ip")
-_NAME_LISTS = ("group", "track_script", "track_process")  # their lines begin with no keyword
+_NAME_LISTS = ("group", "track_script", "track_process")  # blocks of names, not keywords
 
 
 @dataclass
 class Entry:
-    """A line, with the block that it opens, if any. A whole file is an entry without a name."""
+    """A line and its block, if any. A whole file is an unnamed entry."""
 
     name: str
     value: str = ""
@@ -92,13 +92,13 @@ def _includes(file: ConfigFile) -> list[Include]:
 
 
 def hosts_of(file: ConfigFile) -> list[str]:
-    """Returns the hosts that conditional lines tell apart. "" is any other."""
+    """Returns the hosts named by conditional lines. "" means any other host."""
     hosts = list(dict.fromkeys(re.findall(r"^[ \t]*@\^?(\S+)", file.text, re.MULTILINE)))
     return hosts if len(hosts) > 1 else [*hosts, ""]
 
 
 def _lines(file: ConfigFile, host: str) -> Iterator[tuple[int, str]]:
-    """Yields the lines that count on this host. Included ones have the number of the `include`."""
+    """Yields the lines that apply to `host`. Included lines get the number of the `include`."""
     for number, line in file.lines("#!"):
         if condition := re.fullmatch(r"@(\^?)(\S+)\s*(.*)", line):
             line = condition[3] if (condition[2] == host) != bool(condition[1]) else ""
@@ -148,7 +148,7 @@ def _parse(file: ConfigFile, host: str) -> Entry:
     return Entry("", block=blocks[0])
 
 
-# ---- fitting ----
+# ---- adapting ----
 
 
 def _adapt_lines(file: ConfigFile, parent: Entry, source_ip: str) -> None:
@@ -172,7 +172,7 @@ def _adapt_lines(file: ConfigFile, parent: Entry, source_ip: str) -> None:
 
 
 def _track_service(file: ConfigFile, root: Entry) -> None:
-    """A sandbox gets no events about processes from the kernel, so a script has to look."""
+    """Replaces process tracking with a script, since a sandbox gets no process events."""
     for tracker in root.all("vrrp_track_process"):
         file.mark_replaced(tracker.name, Reason.COMMAND)
         tracker.name = "vrrp_script"
@@ -184,7 +184,7 @@ def _track_service(file: ConfigFile, root: Entry) -> None:
 
 
 class _Network:
-    """Puts all instances on our one network, in the same way for all files."""
+    """Maps all instances onto the single test network, consistently across files."""
 
     def __init__(self) -> None:
         self.addresses: dict[object, int] = {}
@@ -197,11 +197,11 @@ class _Network:
             for addresses in instance.all("virtual_ipaddress", "virtual_ipaddress_excluded"):
                 file.mark_replaced(addresses.name, Reason.ADDRESS)
                 if addresses.name == "virtual_ipaddress" and any(":" in a.name for a in addresses):
-                    instance.set("version", 3)  # IPv6 has implied it
+                    instance.set("version", 3)  # implied by IPv6
                 replacement = dict.fromkeys(self._address(line.name) for line in addresses)
                 addresses.block = list(map(Entry, replacement))
 
-            if earlier := original[:index].count(original[index]):  # those were on other networks
+            if earlier := original[:index].count(original[index]):  # same ID on another network
                 free = set(map(str, range(1, 256))) - {*original, *self._router_ids.values()}
                 key = original[index], earlier
                 instance.set(
@@ -260,7 +260,7 @@ def _adapt_file(
 def read(
     files: Sequence[ConfigFile], source_ip: str
 ) -> dict[ConfigFile, list[tuple[Entry, Entry]]]:
-    """Returns what is made of each file, and the main instance, for each of its hosts_of()."""
+    """Returns the adapted configuration and main instance for each host of each file."""
     network = _Network()
     return {
         file: [_adapt_file(file, host, network, source_ip) for host in hosts_of(file)]
@@ -268,11 +268,11 @@ def read(
     }
 
 
-# ---- the kind of file ----
+# ---- file detection ----
 
 
 def _has_blocks(file: ConfigFile) -> bool:
-    """A file may also consist of `include` alone."""
+    """Also matches a file that has only `include` lines."""
     lines = [line for _, line in file.lines("#!")]
     return bool(_TOP_BLOCK.search(file.text)) or all(map(_INCLUDE.match, lines))
 
@@ -286,7 +286,7 @@ def _source(instance: Entry) -> str:
 
 
 def _identity(file: ConfigFile) -> dict[str, str]:
-    """A file with conditional lines has one for each host."""
+    """Returns {} for a file with conditional lines, which has one identity per host."""
     sources = filter(None, map(_source, _first_instances(file)))
     return {SOURCE_IP: next(sources, "")} if len(hosts_of(file)) == 1 else {}
 
@@ -305,7 +305,7 @@ def _address(file: ConfigFile) -> dict[str, str]:
 
 
 def _unicast(file: ConfigFile) -> tuple[str, set[str]]:
-    """Returns the own address, if it is given, and the peers of the first instance with any."""
+    """Returns the source address, if any, and the peers of the first unicast instance."""
     for instance in _first_instances(file):
         if peers := {peer.name for block in instance.all("unicast_peer") for peer in block}:
             return _source(instance), peers
@@ -313,14 +313,14 @@ def _unicast(file: ConfigFile) -> tuple[str, set[str]]:
 
 
 def _members(file: ConfigFile) -> list[Member]:
-    """Without the node's own address, it may or may not be among its peers. See count_hosts()."""
+    """Returns [] without a source address: the node may be among its peers. See count_hosts()."""
     source, peers = _unicast(file)
     count = len({source, *peers})
     return [Member()] * count if source and count > 1 else []
 
 
 def count_hosts(files: Sequence[ConfigFile]) -> int:
-    """Returns how many nodes the unicast_peer blocks of these files show together, or 0."""
+    """Returns the number of nodes in the files' unicast_peer blocks, or 0."""
     lists = [(source, peers) for source, peers in map(_unicast, files) if peers]
     hosts = {host for source, peers in lists for host in (source, *peers)}
     return len(hosts - {""} if len(lists) > 1 else hosts)

@@ -1,4 +1,4 @@
-"""The scheduler's Pod, and its KubeSchedulerConfiguration."""
+"""Parses the scheduler's Pod manifest and KubeSchedulerConfiguration."""
 
 import re
 
@@ -26,7 +26,7 @@ RULES = Rules(
 
 
 def _has_kind(file: ConfigFile, kind: str) -> bool:
-    """It must be that of the whole file, which may be JSON, and not that of an embedded one."""
+    """Checks the top-level `kind` of a YAML or JSON file, ignoring embedded objects."""
     start = r'[{,]\s*"kind"' if file.text.lstrip().startswith("{") else "^kind"
     return bool(re.search(rf"""{start}\s*:\s*["']?{kind}\b""", file.text, re.MULTILINE))
 

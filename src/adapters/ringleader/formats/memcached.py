@@ -1,4 +1,4 @@
-"""memcached.conf, and /etc/sysconfig/memcached."""
+"""Parses memcached.conf and /etc/sysconfig/memcached."""
 
 import re
 import shlex
@@ -16,7 +16,7 @@ RULES = Rules(
         Reason.ACCESS: "enable-sasl auth-file protocol",
     },
 )
-# The short flags that the rules concern, and the variables of /etc/sysconfig/memcached.
+# The short flags that RULES covers, and the variables of /etc/sysconfig/memcached.
 LONG_NAMES = {
     "a": "unix-mask",
     "B": "protocol",
@@ -39,7 +39,7 @@ VARIABLES = {"PORT": "-p", "USER": "-u", "MAXCONN": "-c", "CACHESIZE": "-m", "OP
 
 
 def words_of(file: ConfigFile) -> Iterator[str]:
-    """Yields the command line that Debian's or Red Hat's file stands for."""
+    """Yields the command line equivalent to a Debian or Red Hat file."""
     for number, line in file.lines():
         try:
             words = shlex.split(line, comments=True)

@@ -1,4 +1,4 @@
-"""mongod.conf."""
+"""Parses mongod.conf."""
 
 import re
 from collections.abc import Iterator
@@ -47,12 +47,12 @@ def _settings(file: ConfigFile) -> Tree:
     if _OLD_FORMAT.search(file.text):
         raise file.error("this is the old format with lines NAME=VALUE; give the file as YAML")
 
-    file.yaml()  # checks it, but takes `off` for false, which mongod does not
+    file.yaml()  # only validates: unlike mongod, it reads `off` as false
     return dict(flatten(yaml.load(file.text, yaml.BaseLoader)))
 
 
 def filter_settings(file: ConfigFile) -> Tree:
-    """Returns what stays of a mongod.conf, by names with dots."""
+    """Returns the accepted settings by dotted name."""
     settings = _settings(file)
     if unknown := [name for name in settings if "." not in name]:
         raise file.error(f"{unknown[0]} is no section of a mongod.conf")

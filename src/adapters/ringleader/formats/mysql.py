@@ -1,4 +1,4 @@
-"""The option files of MySQL and MariaDB: my.cnf and its fragments."""
+"""Parses MySQL and MariaDB option files: my.cnf and its fragments."""
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
@@ -21,14 +21,14 @@ _RULES = Rules(
         Reason.PATH: "*dir *_dirs *_directory *_directories *_file *_filename *_path chroot "
         "language log_basename log_bin_index relay_log_index log_tc secure_file_priv",
         Reason.INSTALLED: "early_plugin_load provider_* query_response_time*",
-        Reason.PEERS: "rpl_semi_sync_*",  # they would wait for replicas outside the cluster
+        Reason.PEERS: "rpl_semi_sync_*",  # would wait for replicas outside the cluster
         Reason.COMMAND: "wsrep_notify*",
         Reason.PROCESS: "user daemonize memlock large_pages log_error_* log_output log_syslog* "
         "general_log server_audit* audit_log* key_buffer* aria_pagecache_buffer_size "
         "innodb_buffer_pool_size_* innodb_buffer_pool_chunk_size innodb_buffer_pool_instances "
         "innodb_log_buffer_size innodb_log_file_size innodb_log_files_in_group "
         "innodb_dedicated_server innodb_numa_interleave",
-        # The filters would keep the table of our clients from the other nodes.
+        # Replication filters would exclude our clients' table.
         Reason.ACCESS: "skip_grant_tables validate_password* *_password_check* "
         "connection_control* pam_* binlog_do_db replicate_*do_*",
     },
@@ -44,10 +44,10 @@ _DISTINCTIVE_LINE = re.compile(
 
 @dataclass(frozen=True)
 class Setting:
-    """A line of my.cnf. Of two with the same name, the later counts."""
+    """A line of my.cnf. The last line with a given name wins."""
 
-    spelling: str  # of the name, which may have dashes and the prefix `loose`
-    text: str | None  # the value with its quotes; a flag has none
+    spelling: str  # the name as written, possibly with dashes or `loose`
+    text: str | None  # the value with its quotes; None for a flag
 
     @property
     def name(self) -> str:
@@ -62,7 +62,7 @@ class Setting:
 
 
 def as_lines(settings: Mapping[str, object]) -> list[Setting]:
-    """An empty value makes a flag."""
+    """Converts settings to lines. An empty value becomes a flag."""
     return [Setting(name, str(value) or None) for name, value in settings.items()]
 
 
@@ -75,8 +75,7 @@ def is_off(value: str) -> bool:
 
 
 def parse(file: ConfigFile) -> Iterator[tuple[ConfigFile, Setting]]:
-    """Yields the settings of the server with their files, since those of !include are among them.
-    The groups of other programs are left out."""
+    """Yields each server setting with its file, following !include. Drops other groups."""
     group = ""
     for number, line in file.lines(comments="#;"):
         if (include := _INCLUDE.match(line)) and (parts := file.parts.get(include[1])):
@@ -100,7 +99,7 @@ def parse(file: ConfigFile) -> Iterator[tuple[ConfigFile, Setting]]:
 
 
 def _filter_plugins(file: ConfigFile, line: Setting) -> Iterator[Setting]:
-    """Only two bear on a failover, and the system `mysql` always loads one of them."""
+    """Accepts only the clone plugin. The `mysql` adapter loads group_replication itself."""
     for library in re.findall(r"([\w-]+)(?:\.so|\.dll)?\s*(?:;|$)", line.value):
         if library == "mysql_clone":
             yield Setting("plugin_load_add", "mysql_clone.so")
@@ -109,21 +108,22 @@ def _filter_plugins(file: ConfigFile, line: Setting) -> Iterator[Setting]:
 
 
 def filter_setting(file: ConfigFile, line: Setting, rules: Rules) -> Iterator[Setting]:
-    """Yields what stays of a line, by the rules of one system and those for all."""
-    value = None if line.value.lower() in ("on", "off", "0", "1") else line.value  # no secrets
+    """Yields the accepted form of `line`, applying `rules` and the common rules."""
+    # A boolean is no secret.
+    value = None if line.value.lower() in ("on", "off", "0", "1") else line.value
     if line.name in ("plugin_load", "plugin_load_add"):
         yield from _filter_plugins(file, line)
     elif line.name in ("log_bin", "relay_log") and "/" in line.value:
         file.mark_replaced(line.name, Reason.PATH)
         yield replace(line, text=line.name)
     elif line.name == "default_time_zone" and re.match(r"(?i)(?!system)[a-z]", line.value):
-        file.mark_dropped(line.name, Reason.INSTALLED)  # the tables of names are empty here
+        file.mark_dropped(line.name, Reason.INSTALLED)  # the time zone tables are empty
     elif file.accepts(line.name, value, rules) and file.accepts(line.name, value, _RULES):
         yield line
 
 
 def _is_option_file(file: ConfigFile) -> bool:
-    """Other formats have a section [client] or [server] too, but not only these."""
+    """Other formats also have [client] or [server] sections, but never only these."""
     lines = [line for _, line in file.lines(comments="#;")]
     groups = {line.lower() for line in lines if line.startswith("[")}
     return any(map(_DISTINCTIVE_LINE.match, lines)) or bool(
@@ -137,7 +137,7 @@ def _includes(file: ConfigFile) -> list[Include]:
 
 
 def option_file(identity: str = "", address: str = "") -> FileKind:
-    """Returns the kind my.cnf for one system. The arguments are names with blanks between them."""
+    """Returns the my.cnf FileKind for a system. The arguments are space-separated setting names."""
 
     def values(file: ConfigFile, names: str) -> dict[str, str]:
         lines = [line for _, line in parse(file)]

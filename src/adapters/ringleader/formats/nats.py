@@ -1,4 +1,4 @@
-"""Reads and writes nats-server.conf, and lets our clients in."""
+"""Reads and writes nats-server.conf, and adds logins for our clients."""
 
 import json
 import os
@@ -13,7 +13,7 @@ from ringleader.formats.blocks import Bare, Block, has_settings, parse_blocks
 from ringleader.settings import Tree, flatten
 
 CLIENT = {"user": "ringleader", "pass": "ringleader"}
-OPERATOR = {"user": "ringleader-operator", "pass": "ringleader"}  # of the system account
+OPERATOR = {"user": "ringleader-operator", "pass": "ringleader"}  # in the system account
 
 _OFF = ("false", "off", "no", "disable", "disabled")
 _SECTIONS = ("jetstream", "cluster", "authorization", "accounts")
@@ -27,7 +27,7 @@ _COMMON_NAMES = (
     r"|log_\w+|logfile\w*|(remote_)?syslog|pid_?file|store_?dir|no_\w+|\w+_error_reports"
     r"|max_(conn\w*|control_line|pending|sub\w+|closed_clients|traced_msg_len)"
 )
-# Any name can serve as a variable. These are settings nevertheless.
+# Names that remain settings even when they are also used as variables.
 _ALSO_SETTINGS = re.compile(r"default_permissions|write_deadline|(max|ping|lame_duck)_\w+")
 _RULES = Rules(
     replaced={
@@ -49,7 +49,7 @@ _RULES = Rules(
 
 
 def _with_includes(file: ConfigFile, value: Any) -> Any:
-    """Returns a value of a file with the settings of the given files in place of their includes."""
+    """Returns `value` with its includes expanded."""
     if isinstance(value, str):
         return value
     if not isinstance(value, Block):
@@ -83,14 +83,14 @@ def _record_missing_includes(file: ConfigFile) -> None:
 
 
 class _Resolver:
-    """Fills in the variables of a file."""
+    """Expands the variables of a file."""
 
     def __init__(self, environment: Mapping[str, str]) -> None:
         self._environment = environment
-        self._variables: set[tuple[int, str]] = set()  # the depth and name of those that are used
+        self._variables: set[tuple[int, str]] = set()  # depth and name of each one used
 
     def _variable(self, name: str, scopes: Sequence[Tree]) -> Any:
-        """One that is not set stays as it is, for the server to refuse it."""
+        """Returns a variable's value. An unset variable is left for the server to reject."""
         for depth, scope in reversed(list(enumerate(scopes))):
             if name in scope:
                 if not _ALSO_SETTINGS.fullmatch(name):
@@ -183,8 +183,8 @@ def render_lines(settings: Mapping[str, object]) -> list[str]:
 
 
 def with_setting_name(message: str, settings: Mapping[str, object]) -> str:
-    """Puts the name of a setting in place of the position with which the server's error begins.
-    That is one in the rendered file, which the user has never seen."""
+    """Replaces the position at the start of a server error with the setting's name. The position
+    refers to the generated file, which the user never sees."""
     if not (position := re.match(r"\S+:(\d+):\d+: ", message)):
         return message
     lines = "\n".join(render_lines(settings)).split("\n")[: int(position[1])]
@@ -193,8 +193,8 @@ def with_setting_name(message: str, settings: Mapping[str, object]) -> str:
 
 
 class Logins:
-    """Adds our users to the settings, where the server asks for any. Each attribute has the fields
-    of a CONNECT. `operator` is empty if there can be no user of the system account."""
+    """Adds our users to the settings if the server requires a login. Each attribute holds CONNECT
+    fields. `operator` is empty if no system account user can be added."""
 
     def __init__(self, settings: Tree) -> None:
         self.client: dict[str, str] = {}
@@ -221,7 +221,7 @@ class Logins:
             self.application = self._first_login([authorization])
             self.client = self._add(CLIENT, authorization)
 
-        # A first account would change the meaning of their block `authorization`.
+        # Adding the first account would change the meaning of the `authorization` block.
         if accounts or not self.client:
             self.operator = self._add(OPERATOR, accounts.setdefault(system, {}))
 
@@ -233,7 +233,7 @@ class Logins:
 
     @staticmethod
     def _first_login(groups: Sequence[Tree]) -> dict[str, str]:
-        """Returns the first user whose password can be read, or else ours."""
+        """Returns the first user with a plaintext password, or else CLIENT."""
         users = (
             item for group in groups for item in group.get("users", []) if isinstance(item, dict)
         )

@@ -1,4 +1,4 @@
-"""Reads Pacemaker's configuration, the CIB, and fits it to our nodes."""
+"""Parses Pacemaker's configuration (the CIB) and adapts it to the test nodes."""
 
 import re
 from collections.abc import Mapping, Sequence
@@ -65,7 +65,7 @@ def is_true(value: str) -> bool:
 
 
 def pairs(element: Element, path: str) -> dict[str, str]:
-    """Returns the names and values in the sets at this path."""
+    """Returns the name-value pairs in the sets at `path`."""
     found = element.iterfind(f"{path}/nvpair")
     return {pair.get("name", ""): pair.get("value", "") for pair in found}
 
@@ -82,7 +82,7 @@ def _set_parameters(resource: Element, values: Mapping[str, object]) -> None:
 
 
 def _schema(file: ConfigFile, original: str) -> str:
-    """Returns theirs, or the newest of this Pacemaker if they name none."""
+    """Returns the file's schema, or the newest installed schema if it names none."""
     known = [path.stem for path in SCHEMAS.glob("pacemaker-[0-9]*.rng")]
     if original in (*known, "none") or not known:
         return original
@@ -94,7 +94,7 @@ def _schema(file: ConfigFile, original: str) -> str:
 
 
 class Cib:
-    """The configuration without the status. Call fit() before text()."""
+    """A CIB without its status section. Call adapt() before text()."""
 
     def __init__(self, file: ConfigFile) -> None:
         if "<!ENTITY" in file.text:
@@ -114,7 +114,7 @@ class Cib:
         self._parents = {child: parent for parent in configuration.iter() for child in parent}
         self._node_attributes = set(pairs(configuration, "nodes/node/instance_attributes"))
         self._node_names: Mapping[str, str] = {}
-        self.addresses: list[str] = []  # the ids of these resources; the first is measured
+        self.addresses: list[str] = []  # IDs of the address resources; the first is measured
         self.watchdog_s = seconds(self.properties().get("stonith-watchdog-timeout"))
 
         for pair in configuration.iter("nvpair"):
@@ -140,7 +140,7 @@ class Cib:
         _add_pairs(SubElement(section, "cluster_property_set", id="ringleader"), values)
 
     def nodes(self) -> dict[str, str]:
-        """Returns the ids of their nodes by name. Without a list, the constraints tell names."""
+        """Returns the original node IDs by name. Falls back to the names in constraints."""
         named = {item.attrib["node"]: "" for item in self._root.iterfind("constraints/*[@node]")}
         listed = {node.get("uname", ""): node.get("id", "") for node in self._section("nodes")}
         return listed or named
@@ -151,7 +151,7 @@ class Cib:
         return max((seconds(pair.get("value")) for pair in found), default=0)
 
     def service_monitor_s(self) -> float:
-        """After fit(): returns the longest interval at which our service is monitored, or 0."""
+        """Returns the longest monitor interval of our service, or 0. Call adapt() first."""
         return max(
             (
                 seconds(monitor.get("interval"))
@@ -174,7 +174,8 @@ class Cib:
         return ElementTree.tostring(cib, "unicode")
 
     def adapt(self, node_names: Mapping[str, str], ids: Mapping[str, str]) -> None:
-        """`ours` has our name for each of their nodes, and `ids` Corosync's id for each of ours."""
+        """Adapts the CIB. `node_names` maps original to test nodes, and `ids` test nodes to
+        Corosync IDs."""
         self._node_names = node_names
         self._adapt_nodes(ids)
         for resource in list(self._section("resources").iter("primitive")):
@@ -212,14 +213,14 @@ class Cib:
             for element in self._root.iterfind(f"{path}[@{key}]"):
                 element.set(key, self._node_names.get(element.attrib[key], element.attrib[key]))
 
-        # Those that -n leaves no room for would be fenced.
+        # Remove nodes beyond -n, which would be fenced.
         nodes = self._section("nodes")
         nodes[:] = [node for node in nodes if node.get("uname") in self._node_names.values()]
         for node in nodes:
             node.set("id", ids[node.attrib["uname"]])
 
     def _adapt_constraints(self) -> None:
-        """Leaves out those that wait for what only their agents or other sites would provide."""
+        """Drops constraints that depend on the user's agents or on other sites."""
         for constraint in list(self._section("constraints")):
             names = {item.get("attribute", "#") for item in constraint.iter("expression")}
             if constraint.tag == "rsc_ticket":
@@ -234,7 +235,7 @@ class Cib:
     # ---- resources ----
 
     def _inherited(self, resource: Element) -> dict[str, str]:
-        """Returns its meta attributes, with those of its group and clone. `cloned` tells of one."""
+        """Returns a resource's meta attributes, including inherited ones. A clone adds `cloned`."""
         meta: dict[str, str] = {}
         while resource.tag != "resources":
             meta = pairs(resource, "meta_attributes") | meta
@@ -244,7 +245,7 @@ class Cib:
         return meta
 
     def _definition(self, resource: Element) -> Element:
-        """Returns the element that names its agent: its template, or itself."""
+        """Returns the element that names the resource's agent: its template, or itself."""
         templates = {item.get("id", ""): item for item in self._root.iter("template")}
         return templates.get(resource.get("template", "-"), resource)
 
@@ -283,7 +284,7 @@ class Cib:
         _set_parameters(resource, replacement)
 
     def _fence_parameters(self, original: Mapping[str, str]) -> dict[str, str]:
-        """A device that has no list of nodes, and names none, can fence all."""
+        """Adapts a fence device's parameters. A device that names no node can fence any node."""
         kept = {
             name: re.sub(
                 r"[\w.-]+(?=:)", lambda node: self._node_names.get(node[0], node[0]), value
@@ -302,7 +303,7 @@ class Cib:
         return self._root.find("resources//*[@class='stonith']") is not None
 
     def add_fence_devices(self, nodes: Sequence[str]) -> None:
-        """As with IPMI, each switches one machine. In place of SBD, they take as long as that."""
+        """Adds one device per node, as with IPMI. SBD's timeout, if any, becomes the delay."""
         self._file.mark_replaced("fence devices", Reason.COMMAND)
         for node in nodes:
             agent = {"id": f"fence-{node}", "class": "stonith", "type": FENCE_AGENT}

@@ -1,4 +1,4 @@
-"""patroni.yml, and the dynamic settings that `patronictl show-config` prints."""
+"""Parses patroni.yml and the dynamic settings from `patronictl show-config`."""
 
 import re
 from collections.abc import Mapping
@@ -11,7 +11,7 @@ from ringleader.formats.postgres import filter_parameters, is_on
 from ringleader.node import MEMBERS
 from ringleader.settings import Tree, merge, pick
 
-TIMEOUTS = {"ttl": 30, "loop_wait": 10, "retry_timeout": 10}  # with Patroni's defaults
+TIMEOUTS = {"ttl": 30, "loop_wait": 10, "retry_timeout": 10}  # Patroni's defaults
 
 _DYNAMIC = re.compile(
     r"ttl|loop_wait|retry_timeout|failsafe_mode|check_timeline|(ignore_)?slots|member_slots_ttl"
@@ -50,7 +50,7 @@ RULES = Rules(
 
 
 def get_path(tree: Any, path: str, default: Any = None) -> Any:
-    """Returns a nested setting, such as that at "watchdog.mode"."""
+    """Returns the nested setting at a dotted path such as "watchdog.mode"."""
     for key in path.split("."):
         if not isinstance(tree, Mapping) or key not in tree:
             return default
@@ -59,7 +59,7 @@ def get_path(tree: Any, path: str, default: Any = None) -> Any:
 
 
 def _flags_by_name(flags: object) -> Tree:
-    """Those of initdb and pg_basebackup are a list of words and of pairs. A word gets True."""
+    """Converts a list of initdb or pg_basebackup flags to a dictionary. Bare flags map to True."""
     items = flags if isinstance(flags, list) else [flags]
     return merge(*(item if isinstance(item, dict) else {str(item): True} for item in items))
 
@@ -69,7 +69,7 @@ def as_flags(flags: Mapping[str, object]) -> list[object]:
 
 
 def _validate(file: ConfigFile, tree: Mapping[Any, Any], prefix: str = "") -> Tree:
-    """Returns the settings that have a value, in the shapes that the code here relies on."""
+    """Validates and normalizes the settings, and omits those without a value."""
     if prefix.count(".") > 20:
         raise file.error("the settings are nested too deeply")
 
@@ -106,11 +106,11 @@ def _filter(file: ConfigFile, tree: Tree, prefix: str = "") -> Tree:
     return merge(kept, {"postgresql": {"parameters": filter_parameters(file, parameters)}})
 
 
-# ---- the two kinds of file ----
+# ---- file detection ----
 
 
 def _outline(file: ConfigFile) -> Tree:
-    """Returns the settings. Of invalid YAML it returns the outermost names, without values."""
+    """Returns the settings, or only the top-level names if the YAML is invalid."""
     try:
         return file.yaml()
     except (UsageError, RecursionError):
@@ -124,7 +124,7 @@ def _is_complete(tree: Tree) -> bool:
 
 
 def _is_for_member(file: ConfigFile) -> bool:
-    """Patroni also takes a folder of fragments."""
+    """Also matches fragments, since Patroni accepts a folder of them."""
     tree = _outline(file)
     has_sections = any(isinstance(tree.get(key), dict) for key in ("tags", "watchdog"))
     is_fragment = has_sections or "name" in tree or get_path(tree, "postgresql.connect_address")
@@ -140,7 +140,7 @@ def _is_dynamic(file: ConfigFile) -> bool:
 
 
 def _address(file: ConfigFile) -> dict[str, str]:
-    """On one machine, the members differ only in their ports."""
+    """Includes the ports, the only difference between members on one machine."""
     tree, address = file.yaml(), {}
     for section in "restapi", "postgresql":
         configured = (
@@ -168,11 +168,11 @@ DYNAMIC_FILE = FileKind(
 )
 
 
-# ---- what stays ----
+# ---- filtering ----
 
 
 def _rename_upstreams(config: Assignment, trees: Mapping[ConfigFile, Tree]) -> None:
-    """The tag replicatefrom stays if it names the member of another file."""
+    """Maps each replicatefrom tag to a test node, or drops it if no file has that member."""
     nodes = {
         str(trees[file]["name"]): node
         for node in reversed(MEMBERS)
@@ -189,8 +189,8 @@ def _rename_upstreams(config: Assignment, trees: Mapping[ConfigFile, Tree]) -> N
 
 
 def read_members(config: Assignment) -> dict[tuple[ConfigFile, ...], Tree]:
-    """Returns what stays of the local settings, by the files of a node. A node that has no whole
-    patroni.yml, or no file, gets what makes it a member of the others' cluster."""
+    """Returns the accepted local settings, keyed by a node's files. A node without a complete
+    patroni.yml inherits the other nodes' cluster name and credentials."""
     trees = {file: _validate(file, file.yaml()) for file in config.all_files(MEMBER_FILE)}
     for tree in trees.values():
         tree.get("bootstrap", {}).pop("dcs", None)
@@ -218,8 +218,8 @@ def read_members(config: Assignment) -> dict[tuple[ConfigFile, ...], Tree]:
 
 
 def read_dynamic(config: Assignment) -> Tree:
-    """Returns what stays of the dynamic settings. A cluster has one set of them: those that
-    patronictl has shown, or else the `bootstrap.dcs` of the first node that has any."""
+    """Returns the accepted dynamic settings: from patronictl's output, or else from the first node
+    that has `bootstrap.dcs`."""
     shown = {file: _validate(file, file.yaml()) for file in config.all_files(DYNAMIC_FILE)}
     for file in shown:
         if file.nodes:
@@ -241,15 +241,15 @@ def read_dynamic(config: Assignment) -> Tree:
 
 
 def read_overrides(overrides: Mapping[str, str]) -> tuple[Tree, Tree]:
-    """Returns the local and the dynamic settings of the command line. Those of PostgreSQL are in
-    both, because Patroni takes some only from the cluster, and prefers the local of the others."""
+    """Splits the command line into local and dynamic settings. PostgreSQL's are in both: Patroni
+    reads some only from the cluster, and prefers the local value for the rest."""
     tree: Tree = {}
     for name, text in overrides.items():
         try:
             value = yaml.safe_load(text)
         except (yaml.YAMLError, ValueError):
             value = text
-        # The name of a parameter may have dots of its own.
+        # Parameter names may contain dots.
         for key in reversed(name.split(".", 2 if ".parameters." in name else -1)):
             value = {key: value}
         tree = merge(tree, value)

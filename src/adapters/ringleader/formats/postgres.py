@@ -1,4 +1,4 @@
-"""postgresql.conf and pg_hba.conf, and the installation that is to run them."""
+"""Parses postgresql.conf and pg_hba.conf, and locates the PostgreSQL installation."""
 
 import re
 import shutil
@@ -38,7 +38,7 @@ RULES = Rules(
 _QUOTED = r"'((?:[^'\\]|''|\\.)*)'"
 _SETTING = re.compile(rf"([\w.]+)(?:\s*=\s*|\s+)(?:{_QUOTED}\s*|([^#']*))(?:#.*)?")
 _AUTO_FILE = "postgresql.auto.conf"
-# How the names of PostgreSQL's settings begin, and those of its usual extensions.
+# Names and prefixes of the settings of PostgreSQL and its common extensions.
 _KNOWN_NAME = re.compile(
     r"(allow|archive|array|authentication|autovacuum|backend|bgwriter|bonjour|bytea|check"
     r"|checkpoint|client|commit|compute|constraint|cpu|cursor|deadlock|debug|dynamic|effective"
@@ -80,7 +80,7 @@ def write_settings(path: Path, settings: Mapping[str, object]) -> None:
 
 
 def _parse(file: ConfigFile) -> Iterator[tuple[str, str]]:
-    """Backslashes stay in the values, and are written as they were."""
+    """Yields each name and value. Backslashes in values are preserved."""
     for number, line in file.lines():
         if not (match := _SETTING.fullmatch(line)):
             raise file.error("expected NAME = VALUE, as in postgresql.conf", number)
@@ -116,14 +116,14 @@ def _with_includes(file: ConfigFile) -> Iterator[tuple[ConfigFile, str, str]]:
 
 
 def settings_in(file: ConfigFile) -> dict[str, str]:
-    """Returns the settings of a file and of those that it includes."""
+    """Returns the settings of a file and its includes."""
     return {name: value for _, name, value in _with_includes(file)}
 
 
 def filter_with_includes(
     file: ConfigFile, filter_settings: Callable[[ConfigFile, Tree], Tree]
 ) -> Tree:
-    """Returns what `kept` leaves of them. A change is recorded for the file with the line."""
+    """Filters a file and its includes. Each change is recorded on the file that has the line."""
     settings: Tree = {}
     for owner, name, value in _with_includes(file):
         if owner.parts.get(_included_path(name, value)):
@@ -133,7 +133,7 @@ def filter_with_includes(
     return settings
 
 
-# ---- what stays ----
+# ---- filtering ----
 
 
 def libraries_in(value: object) -> list[str]:
@@ -157,7 +157,7 @@ def _installed_libraries(file: ConfigFile, name: str, value: object) -> str:
 
 
 def _wildcard_standbys(file: ConfigFile, name: str, value: str) -> str:
-    """Keeps how many standbys must confirm a commit, but not their names."""
+    """Replaces the standby names with a wildcard, and preserves the required count."""
     count, bracket, _ = value.partition("(")
     replacement = f"{count}(*)" if bracket else "*"
     if replacement != value:
@@ -166,7 +166,7 @@ def _wildcard_standbys(file: ConfigFile, name: str, value: str) -> str:
 
 
 def filter_parameters(file: ConfigFile, parameters: Mapping[str, Any]) -> Tree:
-    """Returns these settings of PostgreSQL as they can be used here."""
+    """Returns the PostgreSQL settings, adapted to the test."""
     kept = {}
     for name, value in parameters.items():
         if name.endswith("_preload_libraries"):
@@ -175,7 +175,7 @@ def filter_parameters(file: ConfigFile, parameters: Mapping[str, Any]) -> Tree:
             kept[name] = _wildcard_standbys(file, name, str(value))
         elif name == "archive_command" and value and not file.runs_commands:
             file.mark_replaced(name, Reason.COMMAND)
-            kept[name] = "true"  # without any, WAL piles up, and repmgr refuses a switchover
+            kept[name] = "true"  # if unset, WAL piles up and repmgr refuses a switchover
         elif file.accepts(name, value, RULES):
             kept[name] = value
     return kept
@@ -185,12 +185,12 @@ def filter_server_settings(file: ConfigFile) -> Tree:
     return filter_with_includes(file, filter_parameters)
 
 
-# ---- the two kinds of file ----
+# ---- file detection ----
 
 
 def names_in(file: ConfigFile) -> list[str]:
-    """Returns the name on each line, or "" where the line does not begin like a setting. Other
-    formats have sections, names in capitals, or a plain word with no equals sign."""
+    """Returns the setting name on each line, or "" for lines typical of other formats, such as
+    uppercase names or a plain word without an equals sign. Returns [] for a file with sections."""
     lines = [line for _, line in file.lines()]
     if any(re.fullmatch(r"\[.+]", line) for line in lines):
         return []
@@ -209,7 +209,7 @@ def _is_for_server(file: ConfigFile) -> bool:
 
 
 def _server_includes(file: ConfigFile) -> list[Include]:
-    """The server reads what ALTER SYSTEM has written last, without being told to."""
+    """Adds postgresql.auto.conf, which the server implicitly reads last."""
     if _is_from_alter_system(file):
         return []
     return [*includes(file), Include(_AUTO_FILE, _is_from_alter_system)]
@@ -237,5 +237,5 @@ SERVER_FILE = FileKind(
     address=_address,
     includes=_server_includes,
 )
-# It speaks of the user's networks, and is replaced as a whole.
+# Refers to the user's networks, so it is replaced entirely.
 HBA_FILE = FileKind("pg_hba.conf", matches=_is_hba, source="", is_layered=True)

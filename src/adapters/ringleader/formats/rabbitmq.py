@@ -1,4 +1,4 @@
-"""rabbitmq.conf."""
+"""Parses rabbitmq.conf."""
 
 import re
 from collections.abc import Mapping
@@ -24,7 +24,7 @@ RULES = Rules(
     },
 )
 
-# The beginnings of the names that most files consist of.
+# Prefixes of the most common setting names.
 _KNOWN_SETTING = re.compile(
     r"((listeners|log|management\w*|prometheus|mqtt|stomp|stream|web_\w+|amqp1_0|raft|distribution"
     r"|definitions|ssl_options|tcp_listen_options|num_acceptors|quorum_queue|classic_queue|aws"
@@ -57,7 +57,7 @@ def filter_settings(file: ConfigFile) -> Mapping[str, str]:
 
 
 def _has_settings(file: ConfigFile) -> bool:
-    """Plugins add names of their own, so a third of usual ones is enough."""
+    """Requires only a third of the names to be known, because plugins add their own."""
     lines = [line for _, line in file.lines()]
     return 3 * sum(bool(_KNOWN_SETTING.match(line)) for line in lines) >= len(lines)
 
@@ -68,7 +68,7 @@ def _address(file: ConfigFile) -> dict[str, str]:
 
 
 def _members(file: ConfigFile) -> list[Member]:
-    """Another backend ignores the list. A list of one node only says whom to join."""
+    """Only the classic backend uses the list. A single entry is just a seed."""
     formation = with_prefix(_settings(file), "cluster_formation.")
     backend = formation.get("peer_discovery_backend", "classic_config")
     nodes = dict.fromkeys(with_prefix(formation, "classic_config.nodes.").values())

@@ -1,4 +1,4 @@
-"""redis.conf and sentinel.conf."""
+"""Parses redis.conf and sentinel.conf."""
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
@@ -26,11 +26,11 @@ RULES = Rules(
     },
 )
 
-# A word as the server splits a line: quotes may begin anywhere in it, and end it.
+# A token as the server parses it: a quote may open anywhere, and its end closes the token.
 _WORD = re.compile(r"""(?=\S)([^\s"']*)(?:"((?:[^"\\]|\\.)*)"|'((?:\\'|[^'])*)'|(\S*))""")
 _ESCAPES = {"n": "\n", "r": "\r", "t": "\t", "b": "\b", "a": "\a"}
 _NAME = re.compile(r"(sentinel )?[a-z][\w.-]*")
-# Nearly all other directives have a dash in their names, which sets them apart from other formats.
+# Nearly all other directives contain a dash, unlike the names in other formats.
 _KNOWN_NAME = re.compile(
     r"sentinel .+|[a-z\d]+(-[a-z\d]+)+|port|bind|dir|save|timeout|daemonize|supervised|pidfile|hz"
     r"|loglevel|logfile|databases|rdb\w+|dbfilename|replicaof|slaveof|(master|primary)(auth|user)"
@@ -50,10 +50,10 @@ def _unquote(word: re.Match[str]) -> str:
 
 @dataclass(frozen=True)
 class Directive:
-    """A line of redis.conf or sentinel.conf. Of two with the same name, the later counts."""
+    """A line of redis.conf or sentinel.conf. The last line with a given name wins."""
 
-    name: str  # in small letters; those of Sentinel have two words, as "sentinel monitor"
-    text: str  # its arguments, as they were written
+    name: str  # lowercase; two words for Sentinel, as in "sentinel monitor"
+    text: str  # the arguments as written
 
     @property
     def words(self) -> list[str]:
@@ -90,7 +90,7 @@ def _with_includes(file: ConfigFile) -> Iterator[Directive]:
 
 
 def filter_directives(file: ConfigFile) -> list[Directive]:
-    """Returns what stays of a file, with the files that it includes in their places."""
+    """Returns the accepted directives of a file, with includes expanded."""
     kept = []
     for number, text in file.lines():
         line = _directive(text)
@@ -107,11 +107,11 @@ def filter_directives(file: ConfigFile) -> list[Directive]:
     return kept
 
 
-# ---- the two kinds of file ----
+# ---- file detection ----
 
 
 def _has_directives(file: ConfigFile) -> bool:
-    """A word alone on a line is the heading of a section, in some other format."""
+    """A lone word on a line indicates a section heading of another format."""
     lines = _parse(file)
     others = [line for line in lines if not _KNOWN_NAME.fullmatch(line.name)]
     has_sections = any(line.name.isalpha() and not line.text for line in others)
@@ -144,14 +144,14 @@ def _address(file: ConfigFile) -> dict[str, str]:
 
 
 def _server_address(file: ConfigFile) -> dict[str, str]:
-    """The whole files of a master and of a replica are for different nodes, even on one port."""
+    """Includes the role, so complete master and replica files differ even with the same port."""
     lines = list(_with_includes(file))
     role = "replica" if value_of(lines, "replicaof", "slaveof") else "master"
     return _address(file) | ({"role": role} if value_of(lines, "port", "bind", "dir") else {})
 
 
 def _known_members(file: ConfigFile) -> list[Member]:
-    """A Sentinel records all replicas and all other Sentinels in its file, once it has run."""
+    """Returns the replicas and Sentinels that a running Sentinel has recorded in its file."""
     lines = list(_with_includes(file))
     master = next((line.words[0] for line in lines if line.name == "sentinel monitor"), "")
     names = [line.name for line in lines if line.words[0] == master]
@@ -164,7 +164,7 @@ def _known_members(file: ConfigFile) -> list[Member]:
     return [Member()] * min(servers, sentinels) + [extra] * abs(servers - sentinels)
 
 
-WITHOUT_SENTINEL = "without-sentinel"  # the kind of such a member
+WITHOUT_SENTINEL = "without-sentinel"  # a Member.kind
 SENTINEL_ID = "sentinel myid"
 
 SERVER_FILE = FileKind(

@@ -1,4 +1,4 @@
-"""repmgr.conf, whose syntax is that of postgresql.conf."""
+"""Parses repmgr.conf, which has the syntax of postgresql.conf."""
 
 import re
 from collections.abc import Mapping, Sequence
@@ -59,7 +59,7 @@ def _filter(file: ConfigFile, settings: Tree) -> Tree:
 
 
 def filter_settings(layers: Sequence[ConfigFile]) -> Tree:
-    """Returns what stays of the files of one node."""
+    """Returns the accepted settings of one node's files."""
     if not any("node_id" in settings_in(file) for file in layers):
         problem = "it has no node_id, so repmgr 4 and later refuse it; is it for repmgr 3?"
         raise layers[0].error(problem)

@@ -1,4 +1,4 @@
-"""The file of a Vault server, in HCL or JSON."""
+"""Parses a Vault server's configuration, in HCL or JSON."""
 
 from collections.abc import Iterable
 from typing import Any
@@ -40,7 +40,7 @@ _COMMON_NAMES = (
     r"|(disable|enable)_\w+|license_path|default_max_request_duration|introspection_endpoint"
     r"|reporting|replication|kms_library|detect_deadlocks|experiments"
 )
-# How the server merges files, unless the later one simply replaces a setting or a whole stanza.
+# Exceptions to Vault's merge rule that a later file replaces a setting or stanza.
 _ADDED = ("listener", "user_lockout")
 _LONGEST = ("max_lease_ttl", "default_lease_ttl", "default_max_request_duration")
 _ON_IN_ANY = (
@@ -51,7 +51,7 @@ _ON_IN_ANY = (
 
 
 def as_tree(value: Any) -> Any:
-    """Merges stanzas of the same name, which JSON may also have in a list."""
+    """Converts a Block to a dictionary. Merges same-named stanzas, also from JSON lists."""
     if isinstance(value, Block):
         return merge(*({name: as_tree(item)} for name, item in value))
     if not isinstance(value, list):
@@ -67,7 +67,7 @@ def _is_on(value: object) -> bool:
 
 def _parse(file: ConfigFile) -> Tree:
     tree: Tree = as_tree(parse_blocks(file))
-    if "backend" in tree:  # its older name
+    if "backend" in tree:  # the old name of `storage`
         tree["storage"] = tree.pop("backend")
     if tree.keys() & {"ha_storage", "ha_backend"}:
         raise file.error("ha_storage cannot be run here, only the storage raft, consul or etcd")
@@ -99,7 +99,7 @@ def merge_layers(trees: Iterable[Tree]) -> Tree:
 
 
 def storage_of(files: Iterable[ConfigFile]) -> str | None:
-    """Returns the type of storage that a node's files give it. Raises unless it can fail over."""
+    """Returns a node's storage type. Raises UsageError if that type cannot fail over."""
     for file in reversed([*files]):
         storages: dict[str, Tree] = _parse(file).get("storage", {})
         if len(storages) > 1:
@@ -120,7 +120,7 @@ def _identity(file: ConfigFile) -> dict[str, str]:
 
 
 def _address(file: ConfigFile) -> dict[str, str]:
-    """A fragment may add a listener to a node. Whole files for one machine differ in its port."""
+    """Compares listeners only in complete files, because a fragment may just add a listener."""
     tree = _parse(file)
     address = {name: specific_host(tree.get(name)) for name in ("api_addr", "cluster_addr")}
     if "storage" in tree:

@@ -1,4 +1,4 @@
-"""zoo.cfg, and the file to which dynamic reconfiguration moves its list of servers."""
+"""Parses zoo.cfg and its dynamic configuration file."""
 
 import re
 
@@ -50,7 +50,7 @@ def _is_dynamic(file: ConfigFile) -> bool:
 
 
 def _includes(file: ConfigFile) -> list[Include]:
-    """The name of that file changes with each reconfiguration."""
+    """Also matches the dynamic file by content, since each reconfiguration renames it."""
     path = file.assignments("#!").get("dynamicConfigFile")
     return [Include(path, _is_dynamic)] if path else []
 
@@ -60,7 +60,7 @@ def _included_files(file: ConfigFile) -> list[ConfigFile]:
 
 
 def _servers(file: ConfigFile) -> dict[int, str]:
-    """Returns the entries by their IDs, in that order and without their addresses for clients."""
+    """Returns the server entries sorted by ID, without their client addresses."""
     entries = {
         int(match[1]): value.replace("\\:", ":").partition(";")[0].strip()
         for item in (file, *_included_files(file))
@@ -81,7 +81,7 @@ def _members(file: ConfigFile) -> list[Member]:
 
 
 def _identity(file: ConfigFile) -> dict[str, int]:
-    """The ID is in a file of its own, but only a server's own entry can be a wildcard address."""
+    """Infers myid: only a server's own entry can have a wildcard address."""
     servers = _servers(file).items()
     local = [number for number, entry in servers if entry.startswith(("0.0.0.0:", "[::]:"))]
     return {SERVER_ID: local[0]} if len(local) == 1 else {}
@@ -101,7 +101,7 @@ def is_for_observer(file: ConfigFile) -> bool:
 
 def filter_settings(file: ConfigFile) -> Tree:
     for part in _included_files(file):
-        part.filter(part.assignments("#!"), RULES)  # nothing of it stays, which has to be recorded
+        part.filter(part.assignments("#!"), RULES)  # only to record the changes
     return file.filter(file.assignments("#!"), RULES)
 
 

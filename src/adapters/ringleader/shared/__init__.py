@@ -1,1 +1,1 @@
-"""What several systems have in common, such as the PostgreSQL under Patroni and repmgr."""
+"""Code shared by several adapters, such as PostgreSQL support for Patroni and repmgr."""

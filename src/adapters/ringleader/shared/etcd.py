@@ -1,4 +1,4 @@
-"""The members of an etcd, which is a system of its own and also the store of others."""
+"""Manages etcd members, for the etcd adapter and for systems that use etcd as a store."""
 
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any, TypeVar
@@ -23,7 +23,7 @@ def initial_cluster(nodes: Iterable[str]) -> str:
 
 
 def member_settings(initial_members: Iterable[str]) -> dict[str, str]:
-    """Returns what ties an etcd to this node, except for its data-dir."""
+    """Returns the node-specific etcd settings, except data-dir."""
     return {
         "name": NODE,
         "initial-cluster": initial_cluster(initial_members),
@@ -39,13 +39,13 @@ def as_flags(settings: Mapping[str, object]) -> list[str]:
 
 
 def gateway_request(host: str, path: str, timeout_s: float = 5, **body: object) -> Any:
-    """Sends an operator's request to the JSON gateway."""
+    """Sends a request to etcd's JSON gateway."""
     return http_request(host, CLIENT_PORT, f"/v3/{path}", body, timeout_s=timeout_s)
 
 
 def change_members(change: Callable[[str], T], hosts: Iterable[str]) -> T:
-    """Calls change(host) until it succeeds. etcd refuses until its members have been connected for
-    5 s, or a learner has caught up. The last try says why it fails."""
+    """Retries change(host) for 15 s, and raises the last error. etcd rejects changes until its
+    members have been connected for 5 s, or a learner has caught up."""
     link = Reconnector(str, hosts)
 
     def at_next_host() -> T:
@@ -56,8 +56,7 @@ def change_members(change: Callable[[str], T], hosts: Iterable[str]) -> T:
 
 
 def replace_etcd_member(others: Iterable[str] = PEERS) -> list[str]:
-    """Removes this node from the etcd that runs on the others, and adds it as a new member. Returns
-    the flags with which that has to be started."""
+    """Removes and re-adds this node's etcd member via `others`. Returns its startup flags."""
 
     def replace(host: str) -> Any:
         for member in gateway_request(host, "cluster/member/list", timeout_s=1)["members"]:
@@ -69,7 +68,7 @@ def replace_etcd_member(others: Iterable[str] = PEERS) -> list[str]:
 
 
 def node_of(member: Mapping[str, Any]) -> str:
-    """It goes by the address, because a member that has never started has no name."""
+    """Returns a member's node by its peer URL, since an unstarted member has no name."""
     return str(member["peerURLs"][0]).partition("//")[2].partition(":")[0]
 
 

@@ -1,4 +1,4 @@
-"""Answers the proxies for a database that speaks no HTTP, as the usual script under xinetd does."""
+"""An HTTP health check for proxies in front of a database, like the usual xinetd script."""
 
 import threading
 from collections.abc import Callable
@@ -13,7 +13,7 @@ CHECK_PORT = 9200
 
 
 def serve_health_check(accepts_clients: Callable[[], bool]) -> None:
-    """Serves in the background, if there is a proxy. Several threads may ask at once."""
+    """Serves in the background if there is a proxy. `accepts_clients` must be thread-safe."""
 
     class Handler(BaseHTTPRequestHandler):
         def handle(self) -> None:

@@ -1,4 +1,4 @@
-"""Requests with JSON over HTTP."""
+"""A minimal JSON-over-HTTP client."""
 
 import json
 import ssl
@@ -12,7 +12,7 @@ from ringleader.network import Reconnector
 
 
 class HttpError(Failed):
-    """The server has answered with a `status` of 300 or more. `answer` is as from http_request()."""
+    """A response with a `status` of 300 or more. `reply` is the body, as from http_request()."""
 
     def __init__(self, status: int, reply: Any) -> None:
         super().__init__(f"HTTP {status}: {reply}")
@@ -47,9 +47,9 @@ def http_request(
     timeout_s: float = 1,
     tls: ssl.SSLContext | None = None,
 ) -> Any:
-    """Sends a GET, or a POST with the body as JSON, on a connection that is kept. Returns the
-    answer, parsed if it is a JSON object or list and otherwise as text. Raises HttpError, Refused
-    if there is no connection, or another failure."""
+    """Sends a GET, or a POST with `body` as JSON, on a persistent connection. Returns the response
+    body, parsed if it is a JSON object or list. Raises HttpError, Refused if it cannot connect, or
+    another failure."""
     content = None if body is None else json.dumps(body)
     method = method or ("POST" if content else "GET")
     try:

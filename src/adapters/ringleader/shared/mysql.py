@@ -1,4 +1,4 @@
-"""The MySQL or MariaDB server, alone and in a cluster, and connections to it."""
+"""Base classes and connections for MySQL and MariaDB."""
 
 import os
 import re
@@ -34,14 +34,14 @@ OPERATOR_TIMEOUT_S = 120
 DATA = NODE_DIR / "data"
 DEFAULTS = RUN_DIR / "my.cnf"
 SOCKET = RUN_DIR / "mysql.sock"
-AS_ROOT = ["--user=root"] if os.getuid() == 0 else []  # it refuses root unless it is told
-BAD_SETTING = (  # without its value
+AS_ROOT = ["--user=root"] if os.getuid() == 0 else []  # required to run as root
+BAD_SETTING = (  # captures the name, not the value
     r"(unknown variable) '([^=']+)|(Error while setting value) '.*' to '([^']+)'"
     r"|(Unknown suffix) '.*' used for variable '([^']+)'|(Unknown (?:collation|character set))"
 )
 CONFIG_ERROR = rf"\[ERROR\] (?:\[\S+\] )*(?:(?:\S+: )?(?:{BAD_SETTING})|(.+))"
 
-DATABASE = "test"  # of applications
+DATABASE = "test"  # for applications
 TABLE = "ringleader.writes"
 SCHEMA = (
     "flush privileges;",
@@ -54,7 +54,7 @@ SCHEMA = (
 )
 
 _REJECTION_CODES = (1047, 1290)  # Galera is not ready; the server is read-only
-# What counts already when the data directory is made.
+# Settings that take effect when the data directory is created.
 _LAYOUT = (
     "lower_case_table_names",
     "innodb_page_size",
@@ -66,7 +66,7 @@ _LAYOUT = (
 
 
 class Session:
-    """A connection as root, who has no password."""
+    """A connection as root, without a password."""
 
     def __init__(self, host: str = NODE, timeout_s: float = CLIENT_TIMEOUT_S) -> None:
         self._node = ""
@@ -93,7 +93,7 @@ class Session:
         return list(cursor.fetchall())
 
     def node(self) -> str:
-        """Behind a proxy, only the server knows who it is."""
+        """Asks the server for its name, since the host may be a proxy."""
         self._node = self._node or self.rows("select @@report_host")[0][0]
         return self._node
 
@@ -108,18 +108,18 @@ class Session:
 
 
 def admin_query(statement: str) -> list[Any]:
-    """Runs a statement on this node, and waits as long as an operator would."""
+    """Runs a statement on this node, with a long timeout."""
     with closing(Session(NODE, OPERATOR_TIMEOUT_S)) as server:
         return server.rows(statement)
 
 
 def release_series(version: str) -> tuple[int, ...]:
-    """Returns the first two parts of the server's number in a result of version()."""
+    """Returns the major and minor number from a version() string."""
     return tuple(map(int, re.findall(r"\d+", version)[:2]))
 
 
 def create_data(*command: str | Path, reason: str) -> None:
-    """Runs a command that makes a data directory. It may refuse a setting, as the server does."""
+    """Runs a command that creates a data directory. Raises UsageError for a bad setting."""
     try:
         run_program(*command, reason=reason)
     except Failed as error:
@@ -128,7 +128,7 @@ def create_data(*command: str | Path, reason: str) -> None:
 
 
 class MariadbClient(Client):
-    """Stays with one of the hosts until a request fails."""
+    """Uses one host until a request fails."""
 
     def __init__(self, hosts: Sequence[str]) -> None:
         self._link = Reconnector(Session, hosts)
@@ -151,7 +151,7 @@ class MariadbClient(Client):
 
 
 class MysqlBase(System):
-    """What does not depend on the kind of replication."""
+    """Base class for all MySQL and MariaDB adapters."""
 
     product = "MariaDB"
     program_names: Sequence[str] = ("mariadbd",)  # the server first
@@ -161,12 +161,11 @@ class MysqlBase(System):
     client_timeout_s = CLIENT_TIMEOUT_S
     has_lookup = True
 
-    rules = Rules()  # beside those for all option files
-    other_system_prefixes: Mapping[
-        str, str
-    ] = {}  # the beginning of a setting's name, and whose it is
+    rules = Rules()  # in addition to the common rules
+    # Maps a setting prefix to the system that it belongs to.
+    other_system_prefixes: Mapping[str, str] = {}
     reported: Sequence[str] = ()
-    cluster_wide: Sequence[str] = ()  # what a node without a file takes from that of another
+    cluster_wide: Sequence[str] = ()  # settings that a node without a file copies from other nodes
     redo_size_name = "innodb_log_file_size"
 
     init = Option("", f"a file of SQL that runs once in the database `{DATABASE}`")
@@ -185,7 +184,7 @@ class MysqlBase(System):
                 line for line in others if line.name in (*self.cluster_wide, *_LAYOUT)
             ]
 
-        # Its __version__ is that of the driver for which it can stand in.
+        # PyMySQL's __version__ is that of the driver it emulates.
         release = pymysql.VERSION[:3] if pymysql.is_installed() else ()
         self.driver = f"{pymysql.title} {'.'.join(map(str, release))}".strip()
 
@@ -193,7 +192,7 @@ class MysqlBase(System):
         return [item for owner, line in parse(file) for item in self.adapt(owner, line)]
 
     def adapt(self, file: ConfigFile, line: Setting) -> Iterable[Setting]:
-        """Returns what stays of a line of the user's."""
+        """Returns the accepted form of a line from the user's file."""
         for prefix, system in self.other_system_prefixes.items():
             if line.name.startswith(prefix):
                 raise file.error(f"a file with {line.name} is for the system {system}")
@@ -243,18 +242,18 @@ class MysqlBase(System):
         return [*self.user_config, *as_lines(self.overrides)]
 
     def layout(self) -> list[Setting]:
-        """Returns those with which the data directory is made."""
+        """Returns the user's settings that affect the creation of the data directory."""
         return [line for line in self.user_settings() if line.name in _LAYOUT]
 
     def write_defaults(self, lines: Iterable[Setting]) -> str:
         """Writes my.cnf, and returns the option that names it."""
         for name in [name for name in os.environ if name.startswith(("MYSQL_", "MARIADB_"))]:
-            del os.environ[name]  # they are meant for another server
+            del os.environ[name]  # intended for another server
 
         managed = {
-            self.redo_size_name: "8M",  # many clusters may run at once
+            self.redo_size_name: "8M",  # many clusters may run concurrently
             "innodb_buffer_pool_size": "32M",
-            "innodb_use_native_aio": 0,  # a hung disk would not stop that
+            "innodb_use_native_aio": 0,  # native AIO would bypass a hung disk
             "pid_file": RUN_DIR / "mysql.pid",
             "tmpdir": "/tmp",
             "report_host": NODE,
@@ -265,16 +264,15 @@ class MysqlBase(System):
         return f"--defaults-file={DEFAULTS}"
 
     def command(self, lines: Iterable[Setting], data: Path = DATA) -> list[str]:
-        """Returns the command of a server with these settings."""
+        """Writes my.cnf, and returns the server's command line."""
         return [self.program, self.write_defaults(lines), f"--datadir={data}", self.server_pattern]
 
     def install_mariadb(self, data: Path, script: str = "") -> None:
-        """Makes a data directory with our schema, and runs the script in it."""
+        """Creates a data directory with our schema, and runs `script` in it."""
         schema = RUN_DIR / "schema.sql"
         write_lines(schema, [*SCHEMA, script])
-        prefix = require_program(self.program).parents[
-            1
-        ]  # the script runs the server that it came with
+        # The install script runs the server from its own installation.
+        prefix = require_program(self.program).parents[1]
         name = "mariadb-install-db"
         create_data(
             shutil.which(name, path=f"{prefix}/bin:{prefix}/scripts") or name,
@@ -300,7 +298,8 @@ class MysqlBase(System):
 
 
 class MysqlCluster(MysqlBase):
-    """Servers that join their cluster by themselves. start() has to call serve_health_check()."""
+    """Base class for clusters whose servers join automatically. start() must call
+    serve_health_check()."""
 
     proxy = Proxy(PORT, http_check("/"), CHECK_PORT, check_pattern="mysql-check")
     spare = spare_option()
@@ -325,6 +324,6 @@ class MysqlCluster(MysqlBase):
 
     @action
     def leave(self) -> str:
-        """Shuts the server down. The node is a spare then."""
+        """Stops the server, and makes this node a spare."""
         become_spare()
         return f"{NODE} has left the cluster"

@@ -1,4 +1,4 @@
-"""The PostgreSQL server, alone or under a manager, and connections to it."""
+"""Base classes and connections for PostgreSQL."""
 
 import os
 import re
@@ -36,17 +36,17 @@ from ringleader.settings import pick
 
 PORT = 5432
 DATA = NODE_DIR / "data"
-SETTINGS_FILE = RUN_DIR / "postgresql.conf"  # outside the data, which standbys copy
+SETTINGS_FILE = RUN_DIR / "postgresql.conf"  # outside DATA, which standbys copy
 OPERATOR_TIMEOUT_S = 10
 APPLY_DELAY = "recovery_min_apply_delay"
-CONFIG_ERROR = (  # without the value of a setting
+CONFIG_ERROR = (  # captures the name, not the value
     r'(?:FATAL|LOG):  (?:((?:unrecognized configuration|invalid value for) parameter "[^"]+")'
     r'|(parameter "[^"]+" (?:requires|cannot).+)|.* is (outside the valid range for .+))'
     r"|FATAL:  (?!the database system|terminating)(.+)"
 )
 REPORTED_PARAMETERS = ("synchronous_commit", "synchronous_standby_names", "fsync")
 
-# What marks a backend of the user's haproxy.cfg as PostgreSQL's; 6432 is the port of PgBouncer.
+# Identifies a PostgreSQL backend in the user's haproxy.cfg. 6432 is PgBouncer's port.
 PROXY_CHECK = r"pgsql-check|:6432\b|(httpchk|uri) .*/(primary|master|leader|read-|replica)"
 
 TABLE = "ringleader.writes"
@@ -62,8 +62,8 @@ _COMPLETE = Marker("postgres-complete")
 
 
 class Session:
-    """A connection. The timeout is the client's, because a commit that the server cancels succeeds
-    without its standby. Connecting may take half of it."""
+    """A connection with a client-side timeout, because a commit that the server cancels succeeds
+    without its standby. Connecting may take half of the timeout."""
 
     def __init__(
         self, host: str, timeout_s: float = 2, user: str = "postgres", database: str = "postgres"
@@ -97,7 +97,7 @@ class Session:
         return next((row[0] for row in self.rows(statement, *values)), None)
 
     def role(self) -> Role:
-        """The term is the timeline ID. A standby follows the node from which it streams."""
+        """Returns the server's role. The term is the timeline ID; the leader is the WAL sender."""
         [(is_standby, sender, timeline)] = self.rows(_ROLE_QUERY)
         if not is_standby:
             return Role("leader", timeline)
@@ -110,7 +110,7 @@ class Session:
 
     @cached_property
     def _node(self) -> str | None:
-        """Behind a proxy, only the server knows who it is."""
+        """Asks the server for its address, since the host may be a proxy."""
         return node_at(self.value("select host(inet_server_addr())"))
 
     def node(self) -> str | None:
@@ -157,9 +157,10 @@ def create_login(role: str, database: str) -> None:
 
 
 def check_parameters(parameters: Mapping[str, object]) -> None:
-    """Raises UsageError with the server's words if it would refuse them."""
+    """Raises UsageError with the server's message if it rejects `parameters`."""
     write_settings(SETTINGS_FILE, parameters)
-    SETTINGS_FILE.with_name("postgresql.auto.conf").touch()  # or its first line would miss that
+    # Otherwise the first output line is about this missing file.
+    SETTINGS_FILE.with_name("postgresql.auto.conf").touch()
     try:
         run_program(
             *unprivileged("postgres"), "-D", SETTINGS_FILE.parent, "-C", "port", reason="LOG:"
@@ -170,20 +171,20 @@ def check_parameters(parameters: Mapping[str, object]) -> None:
 
 
 def version_parts(product: str, version: str) -> list[str]:
-    """Returns the parts of one product's number in a result of version()."""
+    """Returns the components of `product`'s version in a version() string."""
     return [
         part for item in re.findall(rf"{product} ([\d.]+)", version) for part in item.split(".")
     ]
 
 
 def remove_stale_lock() -> None:
-    """After a power loss, the pid in it may be that of another process."""
+    """Removes postmaster.pid, whose PID may belong to another process after a power loss."""
     attempt((DATA / "postmaster.pid").unlink)
 
 
 def _cascade_root(sender: str | None) -> str | None:
-    """Notes from whom this node streams, and returns the first node of that chain. The notes are
-    files, because a question over a cut link would delay the role."""
+    """Records this node's upstream, and returns the root of the replication chain. Uses shared
+    files, because a query over a cut link would delay the role report."""
 
     def sender_of(node: str) -> str | None:
         return (attempt((SHARED_DIR / f"sender-of-{node}").read_text) or "").strip() or None
@@ -196,7 +197,7 @@ def _cascade_root(sender: str | None) -> str | None:
 
 
 class PostgresBase(System):
-    """What does not depend on who decides on a failover."""
+    """Base class for all PostgreSQL adapters."""
 
     libraries: Sequence[Library] = (psycopg2,)
     program_names: Sequence[str] = ("postgres",)
@@ -224,14 +225,14 @@ class PostgresBase(System):
         if self.init and not os.path.isfile(self.init):
             raise UsageError(f"invalid option init={self.init}: there is no such file")
         self.init_flags = [f"--file={os.path.abspath(self.init)}"] if self.init else []
-        # Small ones make a quick start, but change how far a standby may fall behind.
+        # Small segments start faster, but change how far a standby may lag.
         self.wal_segment_mb = 16 if self.config_files else 1
         self.local = Reconnector(self.connect, ["127.0.0.1"])
         for file in self.config.all_files(HBA_FILE):
             file.mark_replaced("all lines", Reason.ACCESS)
 
         for name in [name for name in os.environ if name.startswith(("PG", "PATRONI_", "ETCD_"))]:
-            del os.environ[name]  # they are meant for other servers
+            del os.environ[name]  # intended for other servers
 
     def version(self) -> str:
         return f"PostgreSQL {run_program(program('postgres'), '--version').split()[2]}"
@@ -265,14 +266,14 @@ class PostgresBase(System):
             "POSTGRES_PORT": str(port),
         }
 
-    # ---- a server that no manager starts ----
+    # ---- starting without a manager ----
 
     def initialize_database(self) -> None:
-        """Runs once on a new database. It listens on no port yet, so no client sees half of it."""
+        """Creates the schema in a new database, before the server accepts TCP clients."""
         psql(f"--command={SCHEMA}", *self.init_flags)
 
     def create_data(self) -> None:
-        """The folder gets its name last, so a start that is interrupted begins anew."""
+        """Creates the data directory. Renames it last, so an interrupted start begins again."""
         staging = NODE_DIR / "draft"
         shutil.rmtree(staging, ignore_errors=True)
         flags = (
@@ -296,7 +297,7 @@ class PostgresBase(System):
         staging.rename(DATA)
 
     def server(self, parameters: Mapping[str, object]) -> Server:
-        """It is stopped by a fast shutdown, as by Debian's unit."""
+        """Returns the Server. It stops with a fast shutdown, as under Debian's unit."""
         node_settings = {
             "listen_addresses": "0.0.0.0",
             "port": PORT,
@@ -313,7 +314,7 @@ class PostgresBase(System):
         return Session(host, self.client_timeout_s, self.superuser)
 
     def admin_session(self, host: str = NODE, database: str = "postgres") -> Session:
-        """Is like connect(), but waits as long as an operator would."""
+        """Connects with a long timeout."""
         return Session(host, OPERATOR_TIMEOUT_S, self.superuser, database)
 
     def client(self) -> Client:
@@ -333,7 +334,7 @@ class PostgresBase(System):
     def configured_parameters(
         parameters: Mapping[str, object], *extra_names: str
     ) -> dict[str, object]:
-        """Returns those that read_parameters() asks for."""
+        """Returns the subset of `parameters` that read_parameters() queries."""
         configured = pick(parameters, [*REPORTED_PARAMETERS, *extra_names])
         return {name: value for name, value in configured.items() if value != ""}
 
@@ -352,7 +353,7 @@ class PostgresCluster(PostgresBase):
 
     @abstractmethod
     def is_complete(self) -> bool:
-        """Tells whether the whole cluster has started. It is enough that one node says so once."""
+        """Returns true if the whole cluster has started. One true result on any node suffices."""
 
     def can_fail_over(self) -> bool:
         if not _COMPLETE and NODE in MEMBERS and self.is_complete():

@@ -1,4 +1,4 @@
-"""The Redis or Valkey server under Sentinel and in a cluster: its file, and connections to it."""
+"""Base class and connections for Redis and Valkey, with Sentinel or in cluster mode."""
 
 import re
 from collections import Counter
@@ -27,30 +27,28 @@ from ringleader.settings import pick
 redis = Library("redis", errors=("RedisError",), title="redis-py")
 
 PORT = 6379
-KEY = "writes"  # a hash, which counts how often each number was written
-USER = "ringleader"  # is added if the files restrict access
+KEY = "writes"  # a hash from each number to its write count
+USER = "ringleader"  # added if the user's files restrict access
 OPERATOR_TIMEOUT_S = 10
 SYNC_ERROR = RUN_DIR / "sync.error"
-_END = "end-of-check"  # is no directive
+_END = "end-of-check"  # an invalid directive
 
-# The directive and the reason. The rest of the line is left out, since it may be a password.
+# Captures the directive and the reason, but not the arguments, which may be a password.
 CONFIG_ERROR = (
     r"FATAL CONFIG FILE ERROR.*\n(?:Reading.*\n)?(?:>>> '((?:sentinel )?[^\s']+).*\n)?(.+)"
 )
 
 
 def initial_id(node: str) -> str:
-    """Returns the ID with which a Sentinel or a node of a cluster begins."""
+    """Returns the initial ID of a Sentinel or cluster node."""
     return f"{NODES.index(node) + 1:02x}" * 20
 
 
 class RedisConnection:
-    """A connection of our clients."""
-
     def __init__(self, server: Any) -> None:
         self._server = server
         self._address = ""
-        # Behind a proxy, only the server knows who it is. A file may have renamed CLIENT.
+        # Ask for the server's address, since the host may be a proxy. CLIENT may be renamed.
         with suppress(redis.ResponseError):
             self._address = server.client_info()["laddr"].partition(":")[0]
 
@@ -78,7 +76,7 @@ class RedisConnection:
 
 
 class RedisBase(System):
-    """What does not depend on who decides on a failover."""
+    """Base class for all Redis and Valkey adapters."""
 
     product = "Redis"
     install = "sudo apt install redis-server python3-redis"
@@ -154,7 +152,7 @@ class RedisBase(System):
     # ---- redis.conf ----
 
     def server_lines(self) -> list[Directive]:
-        """Returns redis.conf, without what ties it to this node."""
+        """Returns redis.conf without node-specific settings."""
         short = (
             {"min-replicas-max-lag": 2, "repl-diskless-sync-delay": 0} if USE_SHORT_TIMEOUTS else {}
         )
@@ -165,7 +163,7 @@ class RedisBase(System):
         return [f"port {port}", "protected-mode no", *user]
 
     def check_replica_login(self) -> None:
-        """For a node that begins as a replica: the cluster would never be complete."""
+        """Raises UsageError if a replica could not authenticate with its master."""
         has_password = value_of(self.user_config, "masterauth", "primaryauth")
         if value_of(self.user_config, "requirepass") and not has_password:
             raise UsageError("the file has requirepass but no masterauth, so no replica can log in")
@@ -176,8 +174,8 @@ class RedisBase(System):
             raise UsageError("masteruser is not defined: give the aclfile with --config, too")
 
     def check_directives(self) -> None:
-        """Raises UsageError with all directives that this release rejects. The server itself stops
-        at the first, so it is asked repeatedly, with a last line that keeps it from starting."""
+        """Raises UsageError with all directives that this release rejects. The server stops at the
+        first error, so it is run repeatedly, with an invalid last line that prevents startup."""
         if not self.user_config or WAS_READY:
             return
 
@@ -200,7 +198,7 @@ class RedisBase(System):
         return [*self.reported, *self.overrides]
 
     def read_settings(self) -> Mapping[str, object]:
-        """A file may have renamed CONFIG."""
+        """Tolerates errors, because the user's file may have renamed CONFIG."""
         replies = (
             attempt(self.admin_connection().config_get, name) or {}
             for name in self._reported_names()
@@ -216,7 +214,7 @@ class RedisBase(System):
     # ---- connections ----
 
     def driver_options(self, timeout_s: float) -> dict[str, Any]:
-        """The driver repeats no request, which newer releases would do by default."""
+        """Returns redis-py options that disable retries, which newer releases enable by default."""
         return {
             "socket_timeout": timeout_s,
             "socket_connect_timeout": timeout_s,
@@ -226,25 +224,25 @@ class RedisBase(System):
         }
 
     def connection(self, host: str = NODE, port: int = PORT, timeout_s: float = 1) -> Any:
-        """Returns a redis.Redis whose connection is kept, as in `self.ask().info()`."""
+        """Returns a cached redis.Redis."""
         key = host, port, timeout_s
         if key not in self._connections:
             self._connections[key] = redis.Redis(host, port, **self.driver_options(timeout_s))
         return self._connections[key]
 
     def admin_connection(self, host: str = NODE, port: int = PORT) -> Any:
-        """Is like ask(), but waits as long as an operator would."""
+        """Returns a cached redis.Redis with a long timeout."""
         return self.connection(host, port, OPERATOR_TIMEOUT_S)
 
     def connect(self, host: str) -> RedisConnection:
-        """A pool would silently connect again, and behind a proxy to another node."""
+        """Connects without a pool, which could silently reconnect to another node via a proxy."""
         options = self.driver_options(self.client_timeout_s)
         port = port_of(host, PORT)
         return RedisConnection(redis.Redis(host, port, single_connection_client=True, **options))
 
     def master_role(self) -> str:
         try:
-            self.connection().hdel(KEY, "nothing")  # a write that changes nothing
+            self.connection().hdel(KEY, "nothing")  # a no-op write
         except redis.ResponseError:
             return "refusing"
         return "leader"
@@ -260,7 +258,7 @@ class RedisBase(System):
         return "syncing" if never_synced or info.get("master_sync_in_progress") else "disconnected"
 
     def watch_log(self, line: str) -> None:
-        """Saves the first warning of each attempt to sync, as INFO does not say why one fails."""
+        """Saves the first warning of each sync attempt, since INFO does not report the cause."""
         if "sync started" in line:
             self._is_syncing = True
         elif "Finished with success" in line or "Successful partial resync" in line:

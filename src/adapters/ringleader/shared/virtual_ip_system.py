@@ -1,4 +1,4 @@
-"""What the systems share that move an IP address between their nodes."""
+"""Base class and client for systems that move a virtual IP address between nodes."""
 
 import socket
 from collections.abc import Mapping
@@ -19,14 +19,14 @@ class VirtualIpClient(Client):
         self._timeout_s = timeout_s
 
     def write(self, number: int) -> str:
-        with socket.socket(type=socket.SOCK_DGRAM) as link:  # a new port: late answers miss it
+        with socket.socket(type=socket.SOCK_DGRAM) as link:  # a new port discards late replies
             link.settimeout(self._timeout_s)
             link.sendto(b"%d" % number, (ADDRESS, PORT))
             return link.recv(64).decode()
 
 
 class VirtualIpSystem(System):
-    """The node that holds ADDRESS leads. start() has to call start_service()."""
+    """A system whose leader is the node with ADDRESS. start() must call start_service()."""
 
     ports: Mapping[int, str] = {PORT: "service"}
     server_pattern = "virtual_ip_service.py"

@@ -1,1 +1,1 @@
-"""Single servers, which elect nothing themselves and only hold the lock of a service."""
+"""Adapters for standalone servers that only hold a service's lock."""

@@ -1,4 +1,4 @@
-"""One MariaDB server."""
+"""Adapter for a single MariaDB server."""
 
 import os
 import re
@@ -28,13 +28,13 @@ from ringleader.shared.mysql import (
     Session,
 )
 
-TEMPLATE = NODE_DIR / "template.sql"  # what init=FILE has made
+TEMPLATE = NODE_DIR / "template.sql"  # a dump of the objects that init=FILE created
 GENERAL_LOG = RUN_DIR / "general.log"  # a named pipe
 LOGIN = ("--no-defaults", f"--socket={SOCKET}", "--user=root")
 
 
 def create_database(name: str) -> None:
-    """The client stops at its first error, and so leaves a database alone that exists."""
+    """Creates a database from TEMPLATE. Fails without changes if it already exists."""
     quoted = f"`{name.replace('`', '``')}`"
     script = f"CREATE DATABASE {quoted};\nUSE {quoted};\n{TEMPLATE.read_text('utf-8')}"
     run_program("mariadb", *LOGIN, input=script)
@@ -42,7 +42,7 @@ def create_database(name: str) -> None:
 
 
 def create_databases_on_demand(general_log: int) -> None:
-    """Only the general log tells which database a client has asked for."""
+    """Creates each database that a client requests. Only the general log shows the names."""
     seen = set()
     for line in os.fdopen(general_log, errors="replace"):
         match = re.search(r"\d Connect\t\S*@\S+ on (.+) using ", line)
@@ -82,17 +82,15 @@ class Mariadb(MysqlBase):
     def __init__(self, words: Sequence[str] = ()) -> None:
         super().__init__(words)
         self._local = Reconnector(Session, [NODE])
-        if not self.has_file:
-            self.user_config = as_lines(
-                {"character_set_server": "utf8mb4"}
-            )  # as in Debian's my.cnf
+        if not self.has_file:  # as in Debian's my.cnf
+            self.user_config = as_lines({"character_set_server": "utf8mb4"})
 
     def failover_s(self) -> float:
         return 20
 
     def _run_init(self, data: Path) -> str:
-        """Returns a dump of what the file has made. The server listens on no port meanwhile, and
-        has its grant tables, which GRANT needs."""
+        """Runs the init file, and returns a dump of the result. The server runs without networking,
+        and with the grant tables that GRANT needs."""
         command = [*self.command(self.layout(), data), *AS_ROOT, "--skip-networking"]
         with subprocess.Popen(command) as server, open(self.init, "rb") as script:
             wait_until(
@@ -107,7 +105,7 @@ class Mariadb(MysqlBase):
                 server.terminate()
 
     def _create_data(self) -> None:
-        """The folder gets its name last, so a start that is interrupted begins anew."""
+        """Creates the data directory. Renames it last, so an interrupted start begins again."""
         staging = NODE_DIR / "draft"
         shutil.rmtree(staging, ignore_errors=True)
         self.install_mariadb(staging)
@@ -119,7 +117,7 @@ class Mariadb(MysqlBase):
             self._create_data()
 
         os.mkfifo(GENERAL_LOG)
-        pipe = os.open(GENERAL_LOG, os.O_RDWR)  # so it does not end when the server does
+        pipe = os.open(GENERAL_LOG, os.O_RDWR)  # O_RDWR avoids EOF when the server exits
         threading.Thread(target=create_databases_on_demand, args=[pipe], daemon=True).start()
 
         managed = {"skip_grant_tables": "", "general_log": "", "general_log_file": GENERAL_LOG}

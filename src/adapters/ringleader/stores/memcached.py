@@ -1,4 +1,4 @@
-"""One Memcached."""
+"""Adapter for a single Memcached server."""
 
 import os
 import re
@@ -15,13 +15,13 @@ from ringleader.server import Server
 pymemcache = Library("pymemcache", errors=("MemcacheError",))
 
 PORT = 11211
-KEY = "ringleader:writes"  # the numbers, with blanks between them
-# An unknown flag is cut before its value.
+KEY = "ringleader:writes"  # space-separated numbers
+# Omits the value of an unknown flag.
 CONFIG_ERROR = (
     r"""(unrecognized option|Illegal suboption) ['"]([\w-]+)|memcached: (?!unrecognized).+"""
 )
 
-# The flags that set a number of `stats settings`, and the factor between their units.
+# For each numeric field of `stats settings`: its flag, and the unit conversion factor.
 NUMBERS = {
     "maxbytes": ("-m|--memory-limit=", 1024 * 1024),
     "maxconns": ("-c|--conn-limit=", 1),
@@ -75,13 +75,13 @@ class Memcached(System):
         }
 
     def start(self) -> int:
-        as_root = ["--user=root"] if os.getuid() == 0 else []  # it refuses root unless it is told
+        as_root = ["--user=root"] if os.getuid() == 0 else []  # required to run as root
         managed = [f"--port={PORT}", "--listen=0.0.0.0", "--threads=1", *as_root]
         return Server(["memcached", *managed, *self.flags], config_error=CONFIG_ERROR).run()
 
     @cached_property
     def server(self) -> Any:
-        """The driver connects when it is used, and again after a failure."""
+        """Returns the driver's client, which connects lazily and reconnects after a failure."""
         return pymemcache.Client(
             (MEMBERS[0], PORT),
             connect_timeout=self.client_timeout_s,

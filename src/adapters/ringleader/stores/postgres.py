@@ -1,4 +1,4 @@
-"""One PostgreSQL server, as the store of a service."""
+"""Adapter for a single PostgreSQL server."""
 
 import os
 import re
@@ -23,7 +23,7 @@ MISSING = re.compile(r'\] (.+)@(.+?) FATAL:  (?:role|database) ".*" does not exi
 
 
 def create_missing(line: str) -> None:
-    """Creates the role and the database that this line of the log misses."""
+    """Creates the role and database that a log line reports as missing."""
     if not (missing := MISSING.search(line)):
         return
 
@@ -86,6 +86,6 @@ class Postgres(PostgresBase):
         return self.read_parameters("tcp_keepalives_idle", *self.overrides)
 
     def configured_settings(self) -> Mapping[str, object]:
-        """A keepalive of 0 stands for the kernel's, and is read as that."""
+        """Omits tcp_* settings, for which the server reports 0 as the kernel's default."""
         names = (name for name in self.overrides if not name.startswith("tcp_"))
         return self.configured_parameters(self.parameters, *names)

@@ -1,1 +1,1 @@
-"""The systems that ringleader ships, one in each module."""
+"""The built-in adapters, one per module."""

@@ -1,4 +1,4 @@
-"""The fence agent that replaces all of the user's. Pacemaker gives it lines NAME=VALUE."""
+"""A fence agent that replaces the user's agents. Reads NAME=VALUE lines from Pacemaker."""
 
 import sys
 import time

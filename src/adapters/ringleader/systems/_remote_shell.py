@@ -1,4 +1,4 @@
-"""Stands for ssh between the nodes. Its packets meet the same faults as all others."""
+"""An ssh replacement between nodes, subject to the same network faults as other traffic."""
 
 import os
 import socket
@@ -18,14 +18,14 @@ _NO_REPLY = 255, ""  # as from ssh
 
 class _Session(socketserver.StreamRequestHandler):
     def handle(self) -> None:
-        """Runs a line in a shell, and answers with the exit status, a newline and the output."""
+        """Runs a line in a shell, and replies with the exit status, a newline and the output."""
         command = [*unprivileged_prefix(), "sh", "-c", self.rfile.readline().decode()]
         done = subprocess.run(command, stdout=subprocess.PIPE)
         attempt(self.wfile.write, b"%d\n%s" % (done.returncode, done.stdout))
 
 
 def serve() -> None:
-    """Serves in the background, and puts an `ssh` on the PATH of all that this process starts."""
+    """Serves in the background, and puts an `ssh` launcher on PATH for child processes."""
     ssh = RUN_DIR / "bin" / "ssh"
     ssh.parent.mkdir(exist_ok=True)
     write_launcher(ssh, __name__)
@@ -37,7 +37,7 @@ def serve() -> None:
 
 
 def run_on(node: str, command: str) -> tuple[int, str]:
-    """Returns the exit status and the output."""
+    """Runs `command` on `node`, and returns its exit status and output."""
     with socket.create_connection((node, PORT), _TIMEOUT_S) as connection:
         connection.sendall(f"{command}\n".encode())
         status, _, output = connection.makefile(errors="replace").read().partition("\n")
@@ -45,7 +45,7 @@ def run_on(node: str, command: str) -> tuple[int, str]:
 
 
 def _ssh() -> int:
-    """It is called as `ssh -o Batchmode=yes -q HOST COMMAND...`."""
+    """Implements `ssh -o Batchmode=yes -q HOST COMMAND...`."""
     host, *command = sys.argv[4:]
     status, output = attempt(run_on, host, " ".join(command)) or _NO_REPLY
     print(output, end="")

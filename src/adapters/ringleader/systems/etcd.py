@@ -1,4 +1,4 @@
-"""etcd."""
+"""Adapter for etcd."""
 
 import json
 import os
@@ -92,8 +92,8 @@ CONFIG_ERROR = r'error verifying flags, (.*)\. See|verify flags","error":"(.*)"|
 
 
 def environment(settings: Mapping[str, object]) -> dict[str, str]:
-    """Returns one in which etcd and its tools find only these settings."""
-    if os.uname().machine == "aarch64":  # etcd 3.4 wants to be told
+    """Returns an environment whose only ETCD_* variables are `settings`."""
+    if os.uname().machine == "aarch64":  # required by etcd 3.4
         settings = {**settings, "unsupported-arch": "arm64"}
 
     inherited = {name: value for name, value in os.environ.items() if not name.startswith("ETCD")}
@@ -103,12 +103,13 @@ def environment(settings: Mapping[str, object]) -> dict[str, str]:
 
 
 def raft_status() -> Any:
-    """`etcdctl endpoint status` shows no candidates, and does not answer while the disk hangs."""
+    """Returns Raft's status. `etcdctl endpoint status` omits candidates, and blocks on a hung
+    disk."""
     return http_request(NODE, CLIENT_PORT, "/debug/vars")["raft.status"]
 
 
 def members(host: str = NODE) -> dict[str, Tree]:
-    """Returns them by their nodes. It needs no leader."""
+    """Returns the members by node name. Works without a leader."""
     return {node_of(member): member for member in http_request(host, PEER_PORT, "/members")}
 
 
@@ -126,7 +127,7 @@ def change_member(verb: str, node: str) -> None:
 
 
 def numbers_in(entries: Iterable[tuple[bytes, int]]) -> list[int]:
-    """Takes keys and their versions. A key is a number, and its version counts its writes."""
+    """Converts (key, version) pairs to numbers. A key's version is its write count."""
     return [int(key[len(PREFIX) :]) for key, version in entries for _ in range(version)]
 
 
@@ -136,7 +137,7 @@ def prepare_new_member(flags: Iterable[str]) -> None:
 
 
 def new_cluster_token() -> str:
-    """Returns that of the latest cluster from the snapshot, unless this node has been in it."""
+    """Returns the token of the latest restored cluster, or a new token if this node was in it."""
     stem = f"restored-{SNAPSHOT.stat().st_mtime_ns}"
     number = 0
     while Marker(f"{stem}-{number + 1}") or Marker(f"{stem}-{number}-{NODE}"):
@@ -266,10 +267,10 @@ class Etcd(System):
             self._command, config_error=config_error, settings=self.user_config, popen=popen
         ).run()
 
-    # ---- watching ----
+    # ---- monitoring ----
 
     def role(self) -> Role:
-        raft = raft_status()  # it serves nobody until it has had a leader
+        raft = raft_status()  # unavailable until the member has seen a leader
         self._members = attempt(members) or self._members or members()
         nodes = {f"{member['id']:x}": node for node, member in self._members.items()}
         voters = voters_among(self._members)
@@ -280,11 +281,11 @@ class Etcd(System):
         leader = nodes.get(raft["lead"])
         if name in ("follower", "learner") and not leader:
             name = "leaderless"
-        term = raft["term"] or None  # a Raft that has stopped answers with zeroes
+        term = raft["term"] or None  # a stopped Raft reports zeros
         return Role(name, term, leader, voters if self._voters_differ else ())
 
     def read_local(self) -> Iterable[int]:
-        """A serializable read is answered from the member's own store."""
+        """Uses a serializable read, which the member serves locally."""
         first, end = (b64encode(key.encode()).decode() for key in (PREFIX, f"{PREFIX}~"))
         reply = gateway_request(NODE, "kv/range", key=first, range_end=end, serializable=True)
         return numbers_in((b64decode(kv["key"]), int(kv["version"])) for kv in reply.get("kvs", ()))
@@ -293,7 +294,7 @@ class Etcd(System):
         return f"etcd {http_request(NODE, CLIENT_PORT, '/version', timeout_s=5)['etcdserver']}"
 
     def read_settings(self) -> Mapping[str, object]:
-        """Its timeouts cannot be asked for."""
+        """Returns only the quota, since etcd does not expose its timeouts."""
         metrics = http_request(NODE, CLIENT_PORT, "/metrics", timeout_s=10)
         quota = re.search(r"\netcd_server_quota_backend_bytes (\S+)", metrics)
         return {QUOTA: int(float(quota[1]))} if quota else {}
@@ -305,7 +306,7 @@ class Etcd(System):
         )
         names = (*ELECTION_SETTINGS, *sorted(self.user_config.keys() & {"unsafe-no-fsync", QUOTA}))
         settings = pick(configured, names) | self.overrides
-        if str(settings.get(QUOTA)) == "0":  # it stands for the default
+        if str(settings.get(QUOTA)) == "0":  # 0 means the default
             del settings[QUOTA]
         return settings
 
@@ -316,7 +317,7 @@ class Etcd(System):
 
     @action
     def resign(self, target: str | None = None) -> str:
-        """`etcdctl move-leader`, by default to the voter that has most of the log"""
+        """`etcdctl move-leader`, by default to the most up-to-date voter"""
         raft, known = raft_status(), members()
         if raft["raftState"] != "StateLeader":
             raise Refused(f"{NODE} is not the leader")
@@ -378,7 +379,7 @@ class Etcd(System):
 
     @action
     def leave(self) -> str:
-        """Removes this member, which is a spare then."""
+        """Removes this member, and makes the node a spare."""
         done = self.remove(NODE)
         become_spare()
         return done
@@ -391,15 +392,15 @@ class Etcd(System):
 
     @action
     def force_new_cluster(self) -> str:
-        """Restarts this member with that flag, once, so that it is the only one."""
-        stop_server(limit_s=20)  # well within the patience of a run
+        """Restarts this member once with --force-new-cluster, as the only member."""
+        stop_server(limit_s=20)  # well within a run's wait timeout
         FORCES_NEW_CLUSTER.set()
         start_server()
         return f"{NODE} starts as the only member"
 
     @action
     def snapshot(self) -> str:
-        """`etcdctl snapshot save`, to a place that no fault reaches. It needs etcd-client."""
+        """`etcdctl snapshot save`, to a location that faults do not affect. Needs etcd-client."""
         voters = voters_among(members())
         save = ("snapshot", "save", SNAPSHOT, "--command-timeout=30s")
         run_program("etcdctl", *save, env=environment({}))
@@ -408,8 +409,8 @@ class Etcd(System):
 
     @action
     def restore(self) -> str:
-        """Restarts this member from `etcdctl snapshot restore`, in a new cluster of those that
-        voted at the snapshot. Call it on each of them."""
+        """Restarts this member from `etcdctl snapshot restore`, in a new cluster of the snapshot's
+        voters. Call it on each of them."""
         if not SNAPSHOT_VOTERS.exists():
             raise Refused("there is no snapshot: call snapshot first")
         voters = SNAPSHOT_VOTERS.read_text().split()
@@ -445,7 +446,7 @@ class EtcdClient(Client):
         self._server = Reconnector(self._connect, CLIENT_HOSTS)
 
     def _connect(self, host: str) -> Any:
-        """The driver does not tell a connection that was refused from one that broke later."""
+        """Probes the port first: the driver cannot distinguish refused from broken connections."""
         address = address_of(host), CLIENT_PORT
         socket.create_connection(address, self._timeout_s).close()
         return etcd3.client(*address, timeout=self._timeout_s, grpc_options=self.GRPC_OPTIONS)

@@ -1,4 +1,4 @@
-"""MariaDB with Galera."""
+"""Adapter for MariaDB with Galera."""
 
 import os
 import re
@@ -63,7 +63,7 @@ OPTION_RULES = Rules(
 PROVIDER_FOLDERS = "lib/galera", "lib64/galera-4", "lib"  # within an installation
 STATUS = "show global status like 'wsrep%'"
 SAVED_STATE = DATA / "grastate.dat"
-SST_IN_PROGRESS = Marker("sst_in_progress", DATA)  # the script of a state transfer sets it
+SST_IN_PROGRESS = Marker("sst_in_progress", DATA)  # set by the state transfer script
 NEW_CLUSTER = Marker("new-cluster", RUN_DIR)  # for the next start of the server
 ARBITER_SYNCED = Marker("arbiter-synced", RUN_DIR)
 
@@ -87,7 +87,7 @@ def is_synced(host: str) -> bool:
 
 
 def with_galera(server: str, text: str) -> str:
-    """Adds Galera's version. Some builds put that of the wsrep API, 26, before it."""
+    """Appends Galera's version. Some builds prefix it with the wsrep API version, 26."""
     return ", Galera ".join([server, *re.findall(r"(?:26\.)?(\d[\d.]*\d)", text)[:1]])
 
 
@@ -105,7 +105,8 @@ def runs_new_cluster() -> bool:
 
 
 def restart_as_new_cluster() -> None:
-    """Ends a server that waits for a Primary component. It has not opened its tables yet."""
+    """Restarts a server that is waiting for a Primary component. SIGKILL is safe, because its
+    tables are not open yet."""
     if has_exited():
         start_server()
     elif not runs_new_cluster():
@@ -152,7 +153,7 @@ class Galera(MysqlCluster):
     )
 
     program_names = ("mariadbd", "garbd")
-    config_kinds = (  # server_id may well be equal here, and stays as it is
+    config_kinds = (  # server_id may be equal across nodes, and is preserved
         option_file("wsrep_node_name", "wsrep_node_address report_host bind_address server_id"),
     )
     cluster_wide = ("wsrep_cluster_name", "wsrep_sst_method")
@@ -183,7 +184,7 @@ class Galera(MysqlCluster):
             elif "." in line.name:
                 self.configured_options[line.name] = self.overrides.pop(line.spelling)
 
-        # Galera demands that its timeouts fit each other, so ours are not mixed with a file's.
+        # Galera's timeouts must be consistent, so ours are not mixed with the user's.
         is_short = USE_SHORT_TIMEOUTS and "evs." not in value_of(self.user_config, OPTIONS)
         self.provider_options = (SHORT_OPTIONS if is_short else {}) | self.configured_options
         self.list_defaults(DEFAULTS, (line.name for line in self.user_settings()))
@@ -199,7 +200,7 @@ class Galera(MysqlCluster):
             file.mark_replaced(line.name, Reason.COMMAND)
             return []
         if line.name == "wsrep_sst_auth":
-            line = Setting(line.name, line.value.partition(":")[2])  # the part that is secret
+            line = Setting(line.name, line.value.partition(":")[2])  # the password
         return super().adapt(file, line)
 
     def version(self) -> str:
@@ -226,7 +227,8 @@ class Galera(MysqlCluster):
             raise UsageError("mariabackup is not installed: sudo apt install mariadb-backup socat")
 
     def _provider(self) -> Path:
-        """The library comes with garbd, unless a folder of `programs` has one beside it."""
+        """Returns the provider library from a `programs` folder, or else from garbd's
+        installation."""
         prefixes = (
             *(item.parent for item in self.program_folders),
             require_program("garbd").parents[1],
@@ -254,7 +256,7 @@ class Galera(MysqlCluster):
             *self.command([*as_lines(managed), *self.user_settings(), options]),
         ]
 
-        if SAVED_STATE.exists():  # what Debian's unit does with galera_recovery
+        if SAVED_STATE.exists():  # like galera_recovery in Debian's unit
             text = attempt(run_program, *command, "--wsrep-recover") or ""
             log(text.rstrip())
             for position in re.findall(r"Recovered position: (\S+)", text):
@@ -267,7 +269,7 @@ class Galera(MysqlCluster):
 
     def _run_arbiter(self) -> int:
         wait_until(lambda: WAS_READY or is_synced(registered_as("member")[-1]), every_s=0.3)
-        options = {  # it refuses those that concern data
+        options = {  # garbd rejects data-related options
             name: value
             for name, value in self.provider_options.items()
             if name.startswith(("evs.", "gmcast.", "pc.", "socket."))
@@ -292,7 +294,7 @@ class Galera(MysqlCluster):
         if not WAS_READY and initial_members[0] == NODE:
             self.install_mariadb(DATA, self.init_script())
             NEW_CLUSTER.set()
-        elif not WAS_READY:  # one after the other, because a donor serves one copy at a time
+        elif not WAS_READY:  # join sequentially: a donor serves one transfer at a time
             wait_until(
                 lambda: is_synced(initial_members[initial_members.index(NODE) - 1]), every_s=0.3
             )
@@ -300,7 +302,7 @@ class Galera(MysqlCluster):
         serve_health_check(lambda: is_synced(NODE))
         return Server(self._server_command, "on-abort", config_error=CONFIG_ERROR).run()
 
-    # ---- watching ----
+    # ---- monitoring ----
 
     def _status(self) -> dict[str, str]:
         with self._local as server:
@@ -311,7 +313,7 @@ class Galera(MysqlCluster):
             return Role("arbiter") if ARBITER_SYNCED else None
 
         status = attempt(self._status)
-        if not status:  # a server that receives a full copy accepts no connection yet
+        if not status:  # a server accepts no connections during a full state transfer
             return Role("syncing") if SST_IN_PROGRESS and not has_exited() else None
         if status["wsrep_cluster_status"] != "Primary":
             return Role(status["wsrep_cluster_status"].lower())
@@ -369,7 +371,7 @@ class Galera(MysqlCluster):
 
     @action
     def force_bootstrap(self) -> str:
-        """Does the same, but first sets safe_to_bootstrap in grastate.dat."""
+        """Sets safe_to_bootstrap in grastate.dat, and then runs `bootstrap`."""
         if SAVED_STATE.exists() and not attempt(status_of, NODE):
             saved = SAVED_STATE.read_text().replace("bootstrap: 0", "bootstrap: 1")
             write_lines(SAVED_STATE, saved.splitlines())
@@ -396,6 +398,6 @@ class Galera(MysqlCluster):
 
     @action
     def resync(self) -> str:
-        """Ends that."""
+        """Clears wsrep_desync."""
         admin_query("set global wsrep_desync = off")
         return f"{NODE} takes part in flow control again"

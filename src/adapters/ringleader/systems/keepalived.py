@@ -1,4 +1,4 @@
-"""keepalived."""
+"""Adapter for keepalived."""
 
 import json
 import os
@@ -53,13 +53,14 @@ IN_FAULT = Marker("in-fault", RUN_DIR)
 HAS_STATE = Marker("has-state", RUN_DIR)  # keepalived has accepted its file
 FIRST_NODE_RUNNING = Marker("first-runs")
 
-# Only root may call setgroups(). If that fails, keepalived takes a script for passed without
-# running it. uid_wrapper lets the call succeed.
+# Only root may call setgroups(). If the call fails, keepalived counts a script as passed without
+# running it. uid_wrapper makes the call succeed.
 AS_ROOT = ["env", "LD_PRELOAD=libuid_wrapper.so", "UID_WRAPPER=1", "UID_WRAPPER_ROOT=1"]
 COMMAND = [*AS_ROOT, f"TMPDIR={RUN_DIR}", "keepalived", f"--use-file={FILE}"]
 FOREGROUND = [*COMMAND, "--dont-fork", "--vrrp", "--log-console", "--no-syslog"]
 
-# It runs on after most mistakes. This is the line before it gives up, without its time.
+# keepalived tolerates most errors. Captures the last line before a fatal exit, without its
+# timestamp.
 CONFIG_ERROR = r"\d{4}: (.+)\n(?:.*Stopp.*\n)*.*exited with permanent error"
 
 DEFAULT_FILE = f"""
@@ -77,7 +78,7 @@ vrrp_instance service {{
 }}
 """
 
-# The names in keepalived's JSON, by those in its file.
+# Maps configuration keywords to keys in keepalived's JSON dump.
 REPORTED = {
     "vrrp_instance": "iname",
     "virtual_router_id": "vrid",
@@ -185,7 +186,7 @@ class Keepalived(VirtualIpSystem):
             self.config.members = [Member()] * max(listed, len(files))
         self.nodes = max(2, self.config.highest_node + 1, *map(len, hosts.values()))
 
-        # The nodes that share a file are its hosts in turn. Any further ones copy the last.
+        # Nodes that share a file take its hosts in order. Extra nodes copy the last host.
         local = self.config.files(KEEPALIVED_FILE)
         file = (local or files)[0]
         earlier = NODES[: max(0, NUMBER - 1)]
@@ -230,7 +231,7 @@ class Keepalived(VirtualIpSystem):
         return self._setting_s("advert_int") or 1
 
     def failover_s(self) -> float:
-        """It is that after the loss of a node or of the service, whichever is longer."""
+        """Covers the loss of a node or of the service, whichever takes longer."""
         default = self.globals.get("vrrp_down_timer_adverts", "3")
         adverts = seconds(self.instance.get("down_timer_adverts", default))
         checks_s = (
@@ -248,7 +249,7 @@ class Keepalived(VirtualIpSystem):
         self.config.require(KEEPALIVED_FILE)
 
     def _test_command_line(self) -> None:
-        """keepalived would skip a misspelled word of our own command line, too."""
+        """Rejects unknown keywords on the command line, which keepalived would skip."""
         test = subprocess.run(
             [*COMMAND, "--config-test"], capture_output=True, text=True, errors="replace"
         )
@@ -259,7 +260,7 @@ class Keepalived(VirtualIpSystem):
                 )
 
     def _record_changes(self) -> None:
-        """The FIFO is opened for writing too, so that it does not end when keepalived does."""
+        """Records state changes. O_RDWR avoids EOF on the FIFO when keepalived exits."""
         name = re.escape(self.instance.value.strip('"'))
         with open(os.open(STATE_CHANGES, os.O_RDWR), errors="replace") as changes:
             for line in changes:
@@ -276,14 +277,14 @@ class Keepalived(VirtualIpSystem):
             self._test_command_line()
 
         virtual_ip.start_service()
-        if NUMBER > 1:  # or it may be master for a moment
+        if NUMBER > 1:  # otherwise this node may briefly become master
             wait_until(lambda: FIRST_NODE_RUNNING, timeout_s=3)
         return Server(FOREGROUND, config_error=CONFIG_ERROR).run()
 
     def restart_manager(self) -> int:
         return run_manager(FOREGROUND, replaces_server=True)
 
-    # ---- watching ----
+    # ---- monitoring ----
 
     def can_fail_over(self) -> bool:
         if HAS_STATE:
@@ -305,7 +306,7 @@ class Keepalived(VirtualIpSystem):
         return Role("follower", leader=master) if virtual_ip.service_runs() else Role("no-service")
 
     def _reported_names(self) -> list[str]:
-        """The priorities of our own file only put the nodes in order."""
+        """Omits our default priorities, which only rank the nodes."""
         is_user_defined = self.config_files or "priority" in self.overrides
         return [name for name in REPORTED if is_user_defined or name != "priority"]
 

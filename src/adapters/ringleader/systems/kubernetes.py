@@ -1,4 +1,4 @@
-"""Leader election by a Lease of Kubernetes."""
+"""Adapter for leader election with Kubernetes Leases."""
 
 import json
 import os
@@ -53,7 +53,7 @@ SCHEDULER_PORT = 10259
 IS_API_SERVER = NODES[-1:] == [NODE]
 TOKEN = "ring"
 KUBECONFIG = SHARED_DIR / "kubeconfig"
-COMPETES = Marker("competes", RUN_DIR)  # both are set while the scheduler does so
+COMPETES = Marker("competes", RUN_DIR)  # COMPETES and LEADS track the scheduler's log
 LEADS = Marker("leads", RUN_DIR)
 
 TLS = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
@@ -64,7 +64,7 @@ CONFIG_ERROR = r'"command failed" err=(.*)|(?:^|\n)Error: (.*)'
 
 
 def flag_of(field: str) -> str:
-    """Returns the flag that stands for a field of leaderElection."""
+    """Returns the flag for a leaderElection field."""
     name = re.sub("[A-Z]", r"-\g<0>", field).lower()
     return name if field == "leaderElect" else f"leader-elect-{name}"
 
@@ -167,12 +167,12 @@ class Kubernetes(System):
     store_nodes = "1"
     quorum_kind = "store"
     overlap_s = 1
-    has_durable_terms = False  # the Lease's count fences no former holder
+    has_durable_terms = False  # the Lease's counter does not fence a former holder
     ports = {API_PORT: "api"}
     server_pattern = "--secure-port="  # a scheduler, or the API server without its etcd
     driver = kubernetes
     has_external_client = False
-    stores_data = False  # the schedulers keep none, and the API server does not fail over
+    stores_data = False  # the schedulers are stateless, and the API server does not fail over
     cost = Cost(millicores=110, memory_mib=200, disk_mib=50)
     advice = Advice(
         split_brain="a lower `--leader-elect-renew-deadline` shortens it, but no setting prevents "
@@ -194,7 +194,7 @@ class Kubernetes(System):
             for field, value in SHORT_TIMEOUTS.items():
                 self.flags[flag_of(field)] = self._election(field, value)
 
-        self._local_role: Role | None = None  # while it leads
+        self._local_role: Role | None = None  # cached while this node leads
         self._has_served = False
 
     def _parse_files(self) -> tuple[Tree, Tree]:
@@ -267,7 +267,7 @@ class Kubernetes(System):
         if IS_API_SERVER:
             return run_api_server(self.overrides if IS_SINGLE_NODE else {})
 
-        # A scheduler that comes too early backs off for long.
+        # A scheduler that starts too early backs off for a long time.
         wait_until(lambda: api_get("/readyz"), every_s=0.3)
         return Server(
             self._scheduler_command(),
@@ -278,10 +278,10 @@ class Kubernetes(System):
             on_exit=reset_scheduler_state,
         ).run()
 
-    # ---- watching ----
+    # ---- monitoring ----
 
     def _lease(self) -> tuple[int | None, str]:
-        """Returns its term and its holder, or None and "" if they are not known."""
+        """Returns the Lease's term and holder, or (None, "") if unknown."""
         namespace = self._election("resourceNamespace", "kube-system")
         name = self._election("resourceName", "kube-scheduler")
         lease = attempt(
@@ -299,12 +299,11 @@ class Kubernetes(System):
             self._has_served = True
             return Role("leader")
 
-        if (
-            LEADS and not self._local_role
-        ):  # only once: it must not report the term of its successor
+        # Read the term only once, to avoid reporting the successor's term.
+        if LEADS and not self._local_role:
             term, holder = self._lease()
             self._local_role = Role("leader", term if holder == NODE else None)
-        if self._local_role:  # without asking, for the API server may take a second to answer
+        if self._local_role:  # skip the query: the API server may take a second
             self._local_role = self._local_role if LEADS else None
             return self._local_role or Role("follower")
 
@@ -330,7 +329,7 @@ class Kubernetes(System):
             return {}
 
         reply = scheduler_get("/configz")
-        lower = json.loads(json.dumps(reply).lower())  # the case of names depends on the version
+        lower = json.loads(json.dumps(reply).lower())  # the case of the keys depends on the version
         election = lower["componentconfig"]["leaderelection"]
         return {flag_of(field): election[field.lower()] for field in SHORT_TIMEOUTS}
 
@@ -345,12 +344,12 @@ class Kubernetes(System):
 
 
 class ConfigMapClient(Client):
-    """Each number is the name of a ConfigMap, which cannot be created twice."""
+    """Writes each number as the name of a ConfigMap, which cannot be created twice."""
 
     NAMESPACE = "ringleader"
 
     def __init__(self, timeout_s: float) -> None:
-        self._timeouts_s = timeout_s, timeout_s  # to connect, and for the answer
+        self._timeouts_s = timeout_s, timeout_s  # connect and read timeouts
 
     @cached_property
     def _api(self) -> Any:
@@ -362,7 +361,7 @@ class ConfigMapClient(Client):
         return kubernetes.client.CoreV1Api(connection)
 
     def write(self, number: int) -> str:
-        api = self._api  # before it leads, or the import would count as downtime
+        api = self._api  # import before leading, or the import would count as downtime
         if not IS_SINGLE_NODE and not LEADS:
             raise Refused("the scheduler does not lead")
 

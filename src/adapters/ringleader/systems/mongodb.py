@@ -1,4 +1,4 @@
-"""A MongoDB replica set."""
+"""Adapter for a MongoDB replica set."""
 
 import json
 from collections import Counter
@@ -45,7 +45,7 @@ pymongo = Library("pymongo", errors=("errors.PyMongoError",), title="PyMongo")
 PORT = 27017
 CONFIG = RUN_DIR / "mongod.conf"
 ROLES = {1: "candidate", 2: "follower", 5: "syncing", 7: "arbiter", 9: "rollback"}  # by myState
-# The first line that is not part of its log, or the reason of an error in that.
+# Matches the first non-JSON output line, or the reason in a logged error.
 CONFIG_ERROR = r'(?m)^([^{\n].+)|"s":"[EF]".*?"(?:errmsg|error|reason)":"((?:\\.|[^"\\])+)'
 
 SET_NAME = "replication.replSetName"
@@ -220,7 +220,6 @@ class Mongodb(System):
         return dict.fromkeys(("MONGODB_URI", "MONGODB_URL", "MONGO_URI", "MONGO_URL"), uri)
 
     def uri(self, hosts: Iterable[str]) -> str:
-        """Returns the connection string of our client."""
         options = {"replicaSet": self.set_name, **self.client_options}
         return f"mongodb://{','.join(hosts)}/?{urlencode(options)}"
 
@@ -267,11 +266,11 @@ class Mongodb(System):
             self.server_pattern.split(), config_error=CONFIG_ERROR, on_start=on_start
         ).run()
 
-    # ---- watching ----
+    # ---- monitoring ----
 
     @cached_property
     def _admin(self) -> Any:
-        """This node's database `admin`. A request fails at once while the server is down."""
+        """Returns the local `admin` database. Requests fail fast while the server is down."""
         return pymongo.MongoClient(
             directConnection=True, serverSelectionTimeoutMS=0, heartbeatFrequencyMS=500
         ).admin
@@ -322,9 +321,8 @@ class Mongodb(System):
         names = [*SET_SETTINGS[:2], *self.set_settings, *self.overrides]
         names += (f"setParameter.{name}" for name in self.parameters)
         settings = {"replSetName": config["_id"]}
-        if not admin_command("hello").get(
-            "arbiterOnly"
-        ):  # it does not have the collection that stores it
+        # An arbiter lacks the collection that stores the default write concern.
+        if not admin_command("hello").get("arbiterOnly"):
             concern = admin_command("getDefaultRWConcern").get("defaultWriteConcern", {})
             settings["defaultWriteConcern"] = concern.get("w", 1)
         return settings | pick(reported, names)
@@ -340,8 +338,8 @@ class Mongodb(System):
 
     @action
     def resign(self, target: str | None = None) -> str:
-        """rs.stepDown(), with a target after rs.freeze() on the other secondaries. They stand for
-        no election for 60 s, or for 5 s with short timeouts."""
+        """rs.stepDown(); with a target, first rs.freeze() on the other secondaries. These members
+        start no election for 60 s, or 5 s with short timeouts."""
         freeze_s, catch_up_s = (5, 2) if USE_SHORT_TIMEOUTS else (60, 10)
         if target and admin_command("hello")["isWritablePrimary"]:
             members = admin_command("replSetGetStatus")["members"]
@@ -369,25 +367,25 @@ class Mongodb(System):
 
     @action
     def leave(self) -> str:
-        """Removes this node and stops its server. It is a spare then."""
+        """Removes this node, stops its server, and makes it a spare."""
         result = self.remove(NODE)
         become_spare()
         return result
 
     @action
     def force_reconfig(self) -> str:
-        """rs.reconfig() with force, to the members that this one takes for healthy"""
+        """rs.reconfig() with force, keeping the members that this node considers healthy"""
         members = admin_command("replSetGetStatus")["members"]
         lost = [node_of(item["name"]) for item in members if not item["health"]]
         return change_members(removed=lost, force=True)
 
 
 class ReplicaSetClient(Client):
-    """Each number has a document, which counts how often it was written."""
+    """Stores one document per number, with its write count."""
 
     def __init__(self, system: Mongodb) -> None:
         class LastResponder(pymongo.monitoring.CommandListener):  # type: ignore[name-defined,misc]
-            """Tells which node has answered. The driver's idea of the primary may be newer."""
+            """Records which node responded. The driver's current primary may be newer."""
 
             node: str | None = None
 
@@ -410,11 +408,11 @@ class ReplicaSetClient(Client):
         return self._last.node
 
     def lookup(self, number: int) -> tuple[bool, str | None]:
-        """It asks the server on this node whenever that claims to be the primary."""
+        """Reads from the local server if it claims to be the primary."""
         hello = attempt(self._local.admin.command, "hello") if NODE in MEMBERS else None
         client = self._local if hello and hello["isWritablePrimary"] else self._cluster
         return client.ringleader.writes.find_one({"_id": number}) is not None, self._last.node
 
     def read(self) -> Iterable[int]:
-        """A primary that has a successor cannot answer a linearizable read."""
+        """Uses a linearizable read, which a deposed primary cannot serve."""
         return read_numbers(NODES, readConcernLevel="linearizable")

@@ -1,4 +1,4 @@
-"""MySQL with Group Replication."""
+"""Adapter for MySQL with Group Replication."""
 
 import os
 import shutil
@@ -60,7 +60,7 @@ SHORT_SETTINGS = {EXPEL_TIMEOUT: 0} if USE_SHORT_TIMEOUTS else {}
 LONG_TERM_SERIES = (8, 0), (8, 4)  # an upgrade cannot skip one
 
 EMPTY_DATA = SHARED_DIR / "empty-data"
-JOINED = Marker("joined", NODE_DIR)  # from then on the server can join the group by itself
+JOINED = Marker("joined", NODE_DIR)  # once set, the server can join the group automatically
 NO_AUTOSTART = Marker(f"no-autostart-{NODE}")
 
 # The faults of `survey` that restart one member, and those that can get one expelled.
@@ -124,7 +124,7 @@ def is_online(node: str) -> bool:
 
 
 def is_in_group() -> bool:
-    """The others are asked too, because an expelled member takes itself for ONLINE for a while."""
+    """Returns true if a majority sees this node ONLINE. An expelled member's own view lags."""
     group = group_of(NODE)
     views = (attempt(group_of, node) or {} for node in group)
     states = [view[NODE][0] for view in views if NODE in view]
@@ -142,7 +142,7 @@ def transactions_of(node: str) -> str:
 
 
 def most_advanced(nodes: Sequence[str]) -> str:
-    """Waits until all answer, and returns the first that has the transactions of all."""
+    """Waits until all `nodes` respond, and returns the first that has all transactions."""
     sets = wait_until(lambda: {node: transactions_of(node) for node in nodes}, every_s=0.5) or {}
     union = ",".join(filter(None, sets.values()))
     for node, gtids in sets.items():
@@ -157,7 +157,7 @@ def is_leader() -> bool:
 
 
 def server_uuid(node: str) -> str:
-    """Among equals, the member with the lowest one is elected."""
+    """Returns a node's server UUID. The lowest UUID wins an election tie."""
     return f"00000000-0000-0000-0000-{NODES.index(node) + 1:012}"
 
 
@@ -170,15 +170,15 @@ def start_new_group() -> None:
 
 
 def leave_group() -> None:
-    """MySQL refuses that while it tries to join, as it does after a restart."""
+    """Stops replication. Retries, since MySQL refuses while it is joining after a restart."""
     statement = "stop group_replication"
     if not wait_until(lambda: admin_query(statement) == [], OPERATOR_TIMEOUT_S, every_s=0.5):
         admin_query(statement)
 
 
 def set_up(server: Process, was_wiped: bool) -> None:
-    """What an operator does with a new server. The first ones join one after the other, because a
-    group turns away a member while another is joining."""
+    """Sets up replication on a new server. The initial members join sequentially, because a group
+    rejects a member while another is joining."""
 
     def wait_for(condition: Callable[[], object]) -> None:
         wait_until(lambda: server.poll() is not None or condition(), every_s=0.3)
@@ -202,7 +202,7 @@ def set_up_if_new(server: Process, was_wiped: bool) -> None:
             set_up(server, was_wiped)
     except failures() as error:
         log(f"Replication has not been set up: {error}")
-        if not WAS_READY:  # its log says what is wrong with the configuration
+        if not WAS_READY:  # the server's log shows the configuration error
             server.kill()
 
 
@@ -321,7 +321,7 @@ class Mysql(MysqlCluster):
     # ---- starting ----
 
     def before_start(self) -> None:
-        """Making an empty database takes longer than all else, so each node gets a copy of one."""
+        """Creates one empty database for all nodes to copy, since this is the slowest step."""
         schema = RUN_DIR / "schema.sql"
         write_lines(schema, ["set sql_log_bin = 0;", *SCHEMA, self.init_script()])
         command = [*self.command(self.layout(), EMPTY_DATA), *AS_ROOT]
@@ -352,13 +352,14 @@ class Mysql(MysqlCluster):
             shutil.copytree(EMPTY_DATA, DATA)
             write_lines(DATA / "auto.cnf", ["[auto]", f"server-uuid={server_uuid(NODE)}"])
 
-        os.environ["MYSQLD_PARENT_PID"] = str(os.getpid())  # it may exit for a restart, as a clone
+        # Lets the server exit for a restart, as after a clone.
+        os.environ["MYSQLD_PARENT_PID"] = str(os.getpid())
         serve_health_check(is_leader)
         return Server(
             self._server_command, self.restart, config_error=CONFIG_ERROR, on_start=on_start
         ).run()
 
-    # ---- watching ----
+    # ---- monitoring ----
 
     def role(self) -> Role:
         with self._local as member:
@@ -394,8 +395,8 @@ class Mysql(MysqlCluster):
 
     @action
     def bootstrap(self) -> str:
-        """Starts a new group. On a member that has lost its majority, it sets
-        group_replication_force_members to those that are still reached."""
+        """Starts a new group. On a member that has lost its majority, sets
+        group_replication_force_members to the reachable members."""
         group = wait_until(lambda: group_of(NODE), OPERATOR_TIMEOUT_S) or group_of(NODE)
         if group[NODE][0] != "ONLINE":
             leave_group()
@@ -454,7 +455,7 @@ class Mysql(MysqlCluster):
 
 class GroupClient(PrimaryClient):
     def read(self) -> Iterable[int]:
-        """Only a primary that has a majority can answer with this consistency."""
+        """Reads with BEFORE consistency, which requires a primary with a majority."""
         for host in MEMBERS_LOCAL_FIRST:
             member = attempt(Member, host, READ_TIMEOUT_S)
             if member and attempt(member.is_primary):

@@ -1,4 +1,4 @@
-"""NATS with JetStream."""
+"""Adapter for NATS with JetStream."""
 
 import base64
 import itertools
@@ -73,7 +73,7 @@ CONFIG_ERROR = r"nats-server: (.*)|\[FTL\] (.*)"
 
 
 class Session:
-    """A connection for requests. Debian has no driver for Python."""
+    """A minimal NATS request client, because Debian has no Python driver."""
 
     def __init__(self, host: str, login: Mapping[str, str], timeout_s: float) -> None:
         with socket.create_connection((host, PORT), timeout_s) as connection:
@@ -90,7 +90,7 @@ class Session:
         self._stream.write("".join(f"{line}\r\n" for line in lines).encode())
 
     def _publish(self, subject: str, body: object) -> str:
-        """Returns the inbox of the answer."""
+        """Publishes a request, and returns its reply inbox."""
         inbox, text = next(self._inboxes), json.dumps(body)
         self._send(f"PUB {subject} {inbox} {len(text)}", text)
         return inbox
@@ -111,7 +111,7 @@ class Session:
                     raise Failed("an answer is cut off") from None
 
     def request_all(self, subject: str, bodies: Iterable[object]) -> list[Tree]:
-        """Sends a request for each body at once. Any error fails, but that of a missing message."""
+        """Pipelines one request per body. Raises Failed for any error except a missing message."""
         awaited = {self._publish(subject, body) for body in bodies}
         replies = []
         while awaited:
@@ -209,7 +209,8 @@ class Nats(System):
         trees = {file: filter_settings(file) for file in self.config.all_files(SERVER_FILE)}
         for file, tree in trees.items():
             if len(trees) == 1 and tree["jetstream"].pop("unique_tag", None):
-                file.mark_dropped("jetstream.unique_tag", Reason.PEERS)  # all have the same tags
+                # All nodes have the same tags.
+                file.mark_dropped("jetstream.unique_tag", Reason.PEERS)
 
         # A node without a file has to be in the cluster of the others.
         names = (tree.get("cluster", {}).get("name") for tree in trees.values())
@@ -255,7 +256,7 @@ class Nats(System):
         except UsageError as error:
             raise UsageError(with_setting_name(str(error), settings)) from None
 
-    # ---- watching ----
+    # ---- monitoring ----
 
     def stream_request(self, verb: str, timeout_s: float = 5, **body: object) -> Tree:
         with closing(Session(NODE, self.logins.client, timeout_s)) as session:
@@ -357,7 +358,7 @@ class Nats(System):
             self.stream_request("LEADER.STEPDOWN")
 
     def _next_leader(self, old: str) -> str:
-        """Waits for another, and returns the old one if none comes."""
+        """Waits for a new leader, and returns `old` on a timeout."""
 
         def other() -> str | None:
             role = self.role()
@@ -368,8 +369,8 @@ class Nats(System):
 
     @action
     def resign(self, target: str | None = None) -> str:
-        """`nats stream cluster step-down`, or that of the meta group. Not every version can be told
-        a successor, so it is repeated until the target leads."""
+        """`nats stream cluster step-down`, or the same for the meta group. Not every version
+        accepts a successor, so it is repeated until the target leads."""
         if self.role().name != "leader":
             raise Refused(f"{NODE} is not the leader")
         self._step_down()
@@ -409,7 +410,7 @@ class Nats(System):
 
     @action
     def leave(self) -> str:
-        """Removes this server, stops it and deletes its data. It is a spare then."""
+        """Removes this server, stops it, deletes its data, and makes it a spare."""
         done = self.remove(NODE)
         wait_until(lambda: jetstream_report().get("disabled"), timeout_s=5)
         become_spare()
@@ -418,7 +419,7 @@ class Nats(System):
 
 
 class StreamClient(Client):
-    """Each number has a subject of its own, by which it is looked up."""
+    """Publishes each number on its own subject, for lookups."""
 
     def __init__(self, login: Mapping[str, str], timeout_s: float) -> None:
         self._server = Reconnector(lambda host: Session(host, login, timeout_s), CLIENT_HOSTS)
@@ -434,12 +435,11 @@ class StreamClient(Client):
         return "message" in reply, None
 
     def read(self) -> Iterable[int]:
-        """It asks the leader for each message. A consumer may be served by a replica that lags."""
+        """Fetches each message from the leader, since a lagging replica may serve a consumer."""
         replies = []
         with self._reader as session:
-            end = session.request(f"{SUBJECT}.end", "end")[
-                "seq"
-            ]  # all acknowledged writes precede it
+            # All acknowledged writes precede this marker.
+            end = session.request(f"{SUBJECT}.end", "end")["seq"]
             for first in range(1, end, READ_BATCH):
                 batch = range(first, min(first + READ_BATCH, end))
                 replies += session.request_all(GET_MESSAGE, ({"seq": seq} for seq in batch))

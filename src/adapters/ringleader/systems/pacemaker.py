@@ -1,4 +1,4 @@
-"""Pacemaker with Corosync."""
+"""Adapter for Pacemaker with Corosync."""
 
 import os
 import re
@@ -52,7 +52,7 @@ COROSYNC_FILE = NODE_DIR / "corosync.conf"
 CIB_FILE = NODE_DIR / "pacemaker/cib/cib.xml"
 PACEMAKER_RUNS = Marker("pacemaker-runs", RUN_DIR)
 IS_COMPLETE = Marker("is-complete")
-EXIT_FATAL = 100  # Pacemaker wants to stay down
+EXIT_FATAL = 100  # Pacemaker must not be restarted
 OCF_AGENTS = Path("/usr/lib/ocf/resource.d")
 
 # Wraps Pacemaker's agent of the same name. Status 7 means that the resource is stopped.
@@ -110,7 +110,7 @@ def query_xml(*command: str | Path) -> ElementTree.Element:
 
 
 def online() -> set[str]:
-    """Asking is expensive, so this waits a while if a member is missing."""
+    """Returns the online nodes. The query is expensive, so this sleeps if a member is missing."""
     status = query_xml("crm_mon", "--output-as=xml")
     nodes = {node.attrib["name"] for node in status.iterfind("nodes/node[@online='true']")}
     if nodes != set(MEMBERS):
@@ -123,7 +123,7 @@ def has_joined() -> bool:
     return is_online and attempt(run_program, "crm_node", "--quorum") == "1\n"
 
 
-# ---- a node's own files ----
+# ---- per-node files ----
 
 
 def bind(source: str | Path, target: str | Path) -> None:
@@ -131,7 +131,7 @@ def bind(source: str | Path, target: str | Path) -> None:
 
 
 def mount_folders() -> None:
-    """Pacemaker's paths are fixed. A node has only one user, so `hacluster` is root, too."""
+    """Bind-mounts Pacemaker's fixed paths. A node has only one user, so `hacluster` is root."""
     for folder in "cib", "pengine", "cores", "blackbox":
         (NODE_DIR / "pacemaker" / folder).mkdir(parents=True, exist_ok=True)
     write_lines(RUN_DIR / "passwd", ["root:x:0:0::/:/bin/sh", "hacluster:x:0:0::/:/bin/sh"])
@@ -141,19 +141,19 @@ def mount_folders() -> None:
     bind(RUN_DIR / "log", "/var/log/pacemaker")
     bind(RUN_DIR / "passwd", "/etc/passwd")
     bind(RUN_DIR / "group", "/etc/group")
-    if os.path.exists("/proc/sysrq-trigger"):  # with this, a Pacemaker that panics resets a machine
+    if os.path.exists("/proc/sysrq-trigger"):  # a Pacemaker panic would reset the machine
         bind("/dev/null", "/proc/sysrq-trigger")
 
 
 def shadow(folder: Path) -> Path:
-    """Gives this node its own version of a folder, with links to all that was there. Returns the
-    path at which files can be added."""
+    """Overlays `folder` with a node-local copy that links to its entries. Returns the path at which
+    files can be added."""
     real, overlay = RUN_DIR / f"real-{folder.name}", RUN_DIR / folder.name
     real.mkdir()
     overlay.mkdir()
     bind(folder, real)
     for entry in real.iterdir():
-        if entry.is_dir():  # relative links that lead out of it have to keep working
+        if entry.is_dir():  # relative links out of the folder must keep working
             (overlay / entry.name).mkdir()
             bind(entry, overlay / entry.name)
         else:
@@ -163,7 +163,7 @@ def shadow(folder: Path) -> Path:
 
 
 def install_agents() -> None:
-    """Pacemaker looks for them only in fixed folders."""
+    """Installs our agents in the fixed folders that Pacemaker searches."""
     write_launcher(shadow(Path("/usr/sbin")) / FENCE_AGENT, fence_agent.__name__)
 
     provider = shadow(OCF_AGENTS) / SERVICE_PROVIDER
@@ -174,7 +174,7 @@ def install_agents() -> None:
 
 
 def test_files() -> None:
-    """Raises the first error that Corosync or Pacemaker finds. Warnings do not count."""
+    """Raises UsageError for the first error that Corosync or Pacemaker finds in the files."""
     for command, pattern in (
         (
             ["corosync", "-f", "-t", "-c", str(COROSYNC_FILE)],
@@ -189,14 +189,14 @@ def test_files() -> None:
 
 
 def start_corosync() -> Process:
-    """Returns once it answers. SIGTERM must not reach it, because Pacemaker needs it to hand the
-    address over."""
+    """Starts Corosync, and waits until it responds. It is shielded from SIGTERM, because Pacemaker
+    needs it to hand over the address."""
     command = ["corosync", "-f", "-c", str(COROSYNC_FILE)]
     corosync = subprocess.Popen(command, start_new_session=True, text=True)
     wait_until(
         lambda: corosync.poll() is not None or run_program("corosync-cmapctl", "totem.version")
     )
-    if WITNESSES and corosync.returncode is None:  # it ends when Corosync does
+    if WITNESSES and corosync.returncode is None:  # qdevice exits with Corosync
         subprocess.Popen(["corosync-qdevice", "-f"], start_new_session=True)
     return corosync
 
@@ -288,7 +288,7 @@ class Pacemaker(VirtualIpSystem):
         if self.cib.has_migration_threshold():
             self.procedures = {"server-crash": "cleanup"}
 
-    # ---- the two files ----
+    # ---- configuration ----
 
     def _read_cib(self) -> Cib:
         files = self.config.all_files(CIB_XML)
@@ -319,7 +319,7 @@ class Pacemaker(VirtualIpSystem):
         return managed | configured | COROSYNC_PROCESS
 
     def _original_names(self) -> list[str]:
-        """Returns the names that the CIB has for their nodes, in the order of Corosync."""
+        """Returns the user's node names from the CIB, in Corosync's order."""
         in_cib = self.cib.nodes()
         if len(self.user_config.names) < 2:
             return list(in_cib)
@@ -354,7 +354,7 @@ class Pacemaker(VirtualIpSystem):
         ids = {node: self._node_settings(node)["nodeid"] for node in MEMBERS}
         self.cib.adapt(dict(zip(names, MEMBERS, strict=False)), ids)
 
-        # The load that Pacemaker sees is that of the whole machine, and must not slow it down.
+        # Pacemaker sees the whole machine's load, and must not throttle because of it.
         managed = {"load-threshold": "10000%"}
         if USE_SHORT_TIMEOUTS and "dc-deadtime" not in self.cib.properties():
             managed["dc-deadtime"] = "3s"
@@ -370,7 +370,7 @@ class Pacemaker(VirtualIpSystem):
             self.cib.add_fence_devices(MEMBERS[len(names) :])
 
     def _write_files(self) -> None:
-        """A node that has lost its disk gets the CIB from the others."""
+        """Writes the configuration. A wiped node gets the CIB from its peers."""
         nodes = {
             f"nodelist.node#{node}.{name}": value
             for node in MEMBERS
@@ -393,7 +393,7 @@ class Pacemaker(VirtualIpSystem):
         return max(self._node_failover_s(), self.cib.service_monitor_s() + 2)
 
     def _token_ms(self) -> float:
-        """Corosync adds to the given timeout for each member beyond the second."""
+        """Returns the effective token timeout, which grows with each member beyond the second."""
         members = len(MEMBERS) if NODE else self.nodes - self.has_device
         each_ms = seconds(self.corosync.get("totem.token_coefficient", 650))
         return seconds(self.corosync.get("totem.token", 3000)) + max(0, members - 2) * each_ms
@@ -443,10 +443,10 @@ class Pacemaker(VirtualIpSystem):
         self._write_files()
         virtual_ip.start_service()
 
-        # A machine that was back before the others had missed it would be told of its own fencing.
+        # A node that returns before its peers notice the loss would see its own fencing.
         if WAS_READY and self.fences:
             time.sleep(self._node_failover_s())
-        register_as(KIND)  # this waits for all, for one that is late would be fenced
+        register_as(KIND)  # wait for all nodes: a late node would be fenced
         return self._run_member()
 
     def _run_member(self) -> int:
@@ -455,7 +455,7 @@ class Pacemaker(VirtualIpSystem):
             return corosync.returncode
 
         logs = os.getenv("RINGLEADER_LOGS")
-        our_stderr = f"/proc/{os.getpid()}/fd/2"  # Pacemaker gives its children none
+        our_stderr = f"/proc/{os.getpid()}/fd/2"  # Pacemaker's children have no stderr
         os.environ.update(PCMK_logfile=f"{logs}/{NODE}.pacemaker.log" if logs else our_stderr)
         status = Server(
             ["pacemakerd"],
@@ -481,7 +481,7 @@ class Pacemaker(VirtualIpSystem):
         corosync.wait()
         return 0
 
-    # ---- watching ----
+    # ---- monitoring ----
 
     def can_fail_over(self) -> bool:
         if has_address() and online() == set(MEMBERS):
@@ -489,7 +489,7 @@ class Pacemaker(VirtualIpSystem):
         return bool(IS_COMPLETE)
 
     def _watch_membership(self) -> None:
-        """Runs in a thread, because a slow answer must not delay the report of a new leader."""
+        """Polls in a thread, so that a slow query does not delay reporting a new leader."""
         while True:
             time.sleep(2 if self._has_joined else 0.3)
             self._has_joined = has_joined()
@@ -510,7 +510,7 @@ class Pacemaker(VirtualIpSystem):
         return Role("follower" if self._has_joined else "joining")
 
     def read_settings(self) -> Mapping[str, object]:
-        """Corosync tells the token timeout in force, which grows with the number of nodes."""
+        """Corosync reports the effective token timeout, which grows with the number of nodes."""
         if NODE in WITNESSES:
             return {}
 
@@ -565,7 +565,7 @@ class Pacemaker(VirtualIpSystem):
 
     @action
     def unstandby(self) -> str:
-        """Lets it run resources again."""
+        """Lets this node run resources again."""
         return set_attribute("standby", "off", f"--node={NODE}")
 
     @action
@@ -575,7 +575,7 @@ class Pacemaker(VirtualIpSystem):
 
     @action
     def maintenance_off(self) -> str:
-        """Ends that."""
+        """Clears maintenance-mode."""
         return set_attribute("maintenance-mode", "false")
 
     @action

@@ -1,4 +1,4 @@
-"""PostgreSQL with Patroni, on etcd."""
+"""Adapter for PostgreSQL with Patroni on etcd."""
 
 import json
 import os
@@ -114,8 +114,8 @@ def etcd_serves(node: str) -> bool:
 
 
 def spawn_etcd(initial_members: Sequence[str], *flags: str) -> Process:
-    """Waits until a new one serves or has exited, or else Patroni would sleep for 5 s.
-    The node's SIGTERM must not reach it, because Patroni needs it to hand over."""
+    """Starts etcd, and waits until a new member serves or exits; otherwise Patroni sleeps for 5 s.
+    etcd is shielded from SIGTERM, because Patroni needs it to hand over."""
     settings = {
         **etcd.member_settings(initial_members),
         "advertise-client-urls": f"http://{IP}:{etcd.CLIENT_PORT}",
@@ -140,7 +140,7 @@ def start_etcd(initial_members: Sequence[str]) -> Process:
     if not WAS_READY or len(initial_members) == 1:
         raise Failed("etcd does not start")
 
-    shutil.rmtree("etcd", ignore_errors=True)  # the others know it, but it has lost its disk
+    shutil.rmtree("etcd", ignore_errors=True)  # a known member that lost its disk
     log(f"etcd cannot rejoin without its data. It needs `call replace-etcd {NODE}`.")
     ETCD_FAILED.set()
     wait_until(ETCD_JOIN_FLAGS.exists)
@@ -149,7 +149,8 @@ def start_etcd(initial_members: Sequence[str]) -> Process:
 
 
 def run_watchdog(pipe: int) -> None:
-    """Patroni's driver `testing` writes a timeout, 1 as a sign of life, and V to disarm it."""
+    """Simulates a watchdog. Patroni's `testing` driver writes a timeout, 1 as a keepalive, and V to
+    disarm."""
     timeout_s, is_armed = 60, False
     while select.select([pipe], [], [], timeout_s if is_armed else None)[0]:
         written = os.read(pipe, 65536)
@@ -249,7 +250,7 @@ class Patroni(PostgresCluster):
         dynamic = read_dynamic(self.config) if self.config_files else DEBIAN_SETTINGS
         self.postgresql_conf = merge(*self.config.parse(SERVER_FILE, filter_server_settings))
 
-        # The three timeouts must fit each other, so they are short together or not at all.
+        # The three timeouts must be consistent, so all or none are shortened.
         short = SHORT_TIMEOUTS if USE_SHORT_TIMEOUTS and not dynamic.keys() & TIMEOUTS else {}
         local_overrides, self.dynamic_overrides = read_overrides(self.overrides)
         parameters = merge(
@@ -258,7 +259,7 @@ class Patroni(PostgresCluster):
         base = {**short, "postgresql": {"parameters": parameters}}
         self.dynamic = merge(base, dynamic, self.dynamic_overrides)
 
-        # As in postgresql.base.conf, the rest of this node's file yields to Patroni's parameters.
+        # As with postgresql.base.conf, Patroni's parameters override the rest of the file.
         dynamic_parameters = get_path(self.dynamic, "postgresql.parameters")
         rest = pick(self.postgresql_conf, sorted(self.postgresql_conf.keys() - dynamic_parameters))
         self.member = merge(
@@ -317,7 +318,7 @@ class Patroni(PostgresCluster):
         )
 
     def _watchdog(self) -> Tree:
-        """No setting may choose another device, which would reset the real machine."""
+        """Returns the watchdog settings. Any other device would reset the real machine."""
         return {
             "mode": "automatic" if "watchdog" in self.member else "off",
             **({"safety_margin": -1} if USE_SHORT_TIMEOUTS else {}),
@@ -377,7 +378,7 @@ class Patroni(PostgresCluster):
             raise UsageError("synchronous_mode `quorum` needs Patroni 4; this one takes it for off")
 
     def _run_patroni(self) -> int:
-        if self.postgresql_conf and not WAS_READY:  # Patroni would skip what it does not know
+        if self.postgresql_conf and not WAS_READY:  # Patroni would skip unknown parameters
             check_parameters(self.postgresql_conf)
 
         self._write_file()
@@ -413,7 +414,7 @@ class Patroni(PostgresCluster):
         if get_path(wait_until(lambda: patroni_request("/cluster")), "pause"):
             self.restart()
 
-    # ---- watching ----
+    # ---- monitoring ----
 
     def role(self) -> Role:
         if KIND == "member":
@@ -450,7 +451,7 @@ class Patroni(PostgresCluster):
         return len(running) == len(initial_members) and not self._needs_synchronous_standby(members)
 
     def read_settings(self) -> Mapping[str, object]:
-        """GET /config shows what is in etcd. The file has what this Patroni has made of that."""
+        """Reads the applied settings. GET /config only shows those stored in etcd."""
         if KIND == "witness":
             return {}
 
@@ -465,7 +466,7 @@ class Patroni(PostgresCluster):
         }
 
     def configured_settings(self) -> Mapping[str, object]:
-        """Patroni tells neither its defaults nor the settings of one member."""
+        """Includes defaults and local settings, which Patroni does not report."""
         if KIND == "witness":
             return {}
 
@@ -541,7 +542,7 @@ class Patroni(PostgresCluster):
 
     @action
     def leave(self) -> str:
-        """Stops Patroni and PostgreSQL. The node is a spare then."""
+        """Stops Patroni and PostgreSQL, and makes this node a spare."""
         if KIND != "member":
             raise Refused(f"{NODE} runs no Patroni")
         become_spare()

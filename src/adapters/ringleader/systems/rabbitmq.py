@@ -1,4 +1,4 @@
-"""RabbitMQ with a quorum queue."""
+"""Adapter for RabbitMQ with a quorum queue."""
 
 import contextlib
 import gc
@@ -62,8 +62,8 @@ POLL_INTERVAL = "raft.adaptive_failure_detector.poll_interval"
 SHORT_SETTINGS = {POLL_INTERVAL: 1000, "net_ticktime": 8}
 CONFIG_ERROR = r"\[error\] <[\d.]+> +((?:You've tried to set|- ).*)"
 
-# Does what `rabbitmqctl eval` does, without starting an Erlang for each question. Like every
-# port of a node, it can be reached only from the run's own network.
+# Like `rabbitmqctl eval`, without starting an Erlang VM per query. Like every node port, it is
+# reachable only from the run's own network.
 EVALUATOR_PORT = 5600
 EVALUATOR = """spawn(fun() ->
     {ok, Socket} = gen_udp:open(PORT),
@@ -74,7 +74,7 @@ EVALUATOR = """spawn(fun() ->
     (fun Loop() -> receive {udp, _, H, P, T} -> spawn(fun() -> Answer(H, P, T) end) end, Loop()
      end)() end)""".replace("PORT", str(EVALUATOR_PORT))
 
-# The questions. Those about the queue begin with its Name, and with Queue, its name in Raft.
+# Queries. Queue queries start with NAMES, which binds Name and the Raft name Queue.
 NAMES = f"""{{ok, Vhost}} = application:get_env(rabbit, default_vhost),
     Name = rabbit_misc:r(Vhost, queue, <<"{QUEUE}">>),
     {{ok, Queue}} = rabbit_queue_type_util:qname_to_internal_name(Name), """
@@ -98,7 +98,7 @@ SETTINGS = {
 
 
 def evaluate(code: str, timeout_s: float = 2, host: str = "127.0.0.1") -> list[str]:
-    """Returns the list that this Erlang code gives on that host; empty if it fails."""
+    """Evaluates Erlang code on `host`. Returns the resulting list, or [] on an error."""
     with socket.socket(type=socket.SOCK_DGRAM) as evaluator, contextlib.suppress(OSError):
         evaluator.settimeout(timeout_s)
         evaluator.connect((host, EVALUATOR_PORT))
@@ -119,13 +119,13 @@ def applied_index() -> int:
 
 
 def queue_is_empty() -> bool:
-    """A proxy runs no Erlang, so it asks the members."""
+    """On a proxy, queries the members, since a proxy runs no Erlang."""
     hosts = MEMBERS_LOCAL_FIRST if KIND == "proxy" else [NODE]
     return any(evaluate(NAMES + MESSAGES, host=host) == ["0"] for host in hosts)
 
 
 class AlarmTimeout(BaseException):
-    """Interrupts pika, which has no timeout for an answer."""
+    """Interrupts pika, which has no response timeout."""
 
 
 @contextlib.contextmanager
@@ -248,7 +248,8 @@ class RabbitMQ(System):
             "RABBITMQ_LOG_BASE": str(NODE_DIR),
             "RABBITMQ_PID_FILE": f"{RUN_DIR}/rabbitmq.pid",
             "RABBITMQ_CONFIG_FILE": f"{NODE_DIR}/rabbitmq.conf",
-            "RABBITMQ_CONFIG_FILES": f"{NODE_DIR}/conf.d",  # or it would take our CONFIG_FILES
+            # Otherwise it would use our CONFIG_FILES.
+            "RABBITMQ_CONFIG_FILES": f"{NODE_DIR}/conf.d",
             "RABBITMQ_MNESIA_BASE": f"{NODE_DIR}/data",
             "RABBITMQ_ENABLED_PLUGINS_FILE": f"{NODE_DIR}/plugins",
             "RABBITMQ_SCHEDULER_BIND_TYPE": "u",  # the nodes share the cores
@@ -284,7 +285,7 @@ class RabbitMQ(System):
         return pika.BlockingConnection(pika.URLParameters(url)).channel()
 
     def _create_queue(self) -> None:
-        """The first member does that, once all serve."""
+        """Creates the queue on the first member, once all members serve."""
         members = registered_as("member")
         if members[0] != NODE or len(evaluate(SERVING)) != len(members):
             return
@@ -298,7 +299,7 @@ class RabbitMQ(System):
         except failures() as error:
             log(f"client: the queue is not created: {error_message(error)}")
 
-    # ---- watching ----
+    # ---- monitoring ----
 
     def can_fail_over(self) -> bool:
         if not any("@" in word for word in evaluate(NAMES + STATE)):
@@ -422,7 +423,7 @@ class RabbitMQ(System):
 
 
 class Publisher:
-    """It has no close(), which would wait for the node. The garbage collector closes its socket."""
+    """A publishing channel. Has no close(), which would block; garbage collection closes it."""
 
     def __init__(self, system: RabbitMQ, host: str) -> None:
         gc.collect()
@@ -440,8 +441,8 @@ class QueueClient(Client):
         self._persistent = pika.BasicProperties(delivery_mode=2)
 
     def write(self, number: int) -> None:
-        """The node forwards it, and does not say to which leader. Unless a message is mandatory, it
-        is confirmed even if it finds no queue."""
+        """Publishes `number`; the acknowledging leader is unknown. Without `mandatory`, a message
+        is confirmed even if it reaches no queue."""
         if not HAS_QUEUE:
             raise Refused("there is no queue yet")
         with self._link as publisher, time_limit(self._system.client_timeout_s):
@@ -450,8 +451,8 @@ class QueueClient(Client):
             )
 
     def read(self) -> Iterable[int]:
-        """All readers move messages to one file. It is whole once the queue holds none, not even
-        one that another reader has yet to acknowledge."""
+        """Drains the queue into a file shared by all readers. The file is complete once the queue
+        is empty, including unacknowledged messages."""
         path = SHARED_DIR / "consumed"
         with time_limit(15), path.open("a", buffering=1) as consumed:
             channel = self._system.channel(NODE)
@@ -465,7 +466,7 @@ class QueueClient(Client):
             else:
                 raise Failed("the server has cancelled the consumer")
 
-        # A message that is delivered again was not written again.
+        # A redelivery is not a duplicate write.
         rows = [line.split() for line in path.read_text().split("\n")[:-1]]
         numbers = [int(number) for number, when in rows if when == "first"]
         return [*numbers, *{int(number) for number, _ in rows}.difference(numbers)]

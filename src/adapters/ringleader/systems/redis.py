@@ -1,4 +1,4 @@
-"""Redis with Sentinel."""
+"""Adapter for Redis with Sentinel."""
 
 import os
 import re
@@ -59,7 +59,7 @@ SENTINEL_PORT = 26379
 SENTINEL_SETTINGS = ("quorum", "down-after-milliseconds", "failover-timeout", "parallel-syncs")
 SHORT_SETTINGS = {"down-after-milliseconds": 1000, "failover-timeout": 2000}
 SHORT_TILT_MS = 1000
-ELECTION_S = 10  # Sentinel gives up an election after this
+ELECTION_S = 10  # Sentinel's election timeout
 
 SENTINEL_STARTED = Marker("sentinel-started", RUN_DIR)
 
@@ -69,13 +69,12 @@ def has_sentinel(node: str) -> Marker:
 
 
 def sentinel_nodes() -> list[str]:
-    """Returns them with this node first."""
+    """Returns the nodes that run a Sentinel, this node first."""
     return [node for node in (NODE, *PEERS) if has_sentinel(node)]
 
 
 def with_first_master(files: Sequence[ConfigFile]) -> list[Directive]:
-    """Returns the layers of a sentinel.conf as one, with `sentinel monitor` first, and nothing
-    about other masters."""
+    """Merges sentinel.conf layers. Puts `sentinel monitor` first, and drops other masters."""
     lines = [line for file in files for line in filter_directives(file)]
     monitors = [line for line in lines if line.name == "sentinel monitor"]
     file = next((item for item in files if {*monitors} & {*filter_directives(item)}), files[0])
@@ -96,7 +95,7 @@ def with_first_master(files: Sequence[ConfigFile]) -> list[Directive]:
 
 
 def wait_for_listener(process: Process, port: int) -> bool:
-    """Waits until a server listens, or has exited."""
+    """Waits until `process` listens on `port`. Returns false if it exits first."""
     wait_until(lambda: process.poll() is not None or is_listening(NODE, port), every_s=0.03)
     return process.returncode is None
 
@@ -197,7 +196,7 @@ class Redis(RedisBase):
             config.ports_without_login = self._ports_without_login()
 
     def _ports_without_login(self) -> set[int]:
-        """Returns those of the servers that have no file of the user's, and so no password."""
+        """Returns the ports of servers without a user file, which have no password."""
         has_file = {
             PORT: self.config.layers(SERVER_FILE) or self.is_restricted and self.user_config,
             SENTINEL_PORT: self.sentinel_files,
@@ -205,7 +204,7 @@ class Redis(RedisBase):
         return {port for port in has_file if not has_file[port]}
 
     def _complete_login(self) -> None:
-        """If only one of the two files is the user's, makes ours fit its passwords."""
+        """If the user supplied only one of the two files, matches the other to its passwords."""
         password = value_of(self.user_sentinel_config, "sentinel auth-pass")
         user = value_of(self.user_sentinel_config, "sentinel auth-user")
         if not self.config.files(SERVER_FILE) and password:
@@ -220,7 +219,7 @@ class Redis(RedisBase):
 
     def failover_s(self) -> float:
         if self.effective_settings and not self.runs_sentinel and not IS_SINGLE_NODE:
-            return 0  # this node has no part in it
+            return 0  # this node takes no part in failovers
 
         configured = value_of(self.sentinel_lines(), "sentinel down-after-milliseconds")
         down_after = self.effective_settings.get("down-after-milliseconds") or configured or 30_000
@@ -240,7 +239,7 @@ class Redis(RedisBase):
             **({"REDIS_SENTINEL_PASSWORD": password} if password else {}),
         }
 
-    # ---- the two files ----
+    # ---- configuration ----
 
     def _for_master(self, settings: Mapping[str, object]) -> list[Directive]:
         return [
@@ -249,7 +248,7 @@ class Redis(RedisBase):
         ]
 
     def sentinel_lines(self) -> list[Directive]:
-        """Returns sentinel.conf, without what ties it to the nodes."""
+        """Returns sentinel.conf without node-specific settings."""
         return [
             *self._for_master(SHORT_SETTINGS if USE_SHORT_TIMEOUTS else {}),
             *self.user_sentinel_config,
@@ -257,12 +256,12 @@ class Redis(RedisBase):
         ]
 
     def _sentinels_by_id(self) -> dict[str, str]:
-        """Of several Sentinels with one ID, each Sentinel can know only one: this node, if any."""
+        """Returns the Sentinels by ID. Among duplicates only one can be known; this node wins."""
         nodes = reversed(sentinel_nodes())
         return {initial_id(self.config.identity_owner(SENTINEL_ID, node)): node for node in nodes}
 
     def _known_peer_lines(self) -> Iterator[str]:
-        """Sentinel would find the others by itself, but that takes up to ten seconds."""
+        """Yields the known peers, which Sentinel would take up to ten seconds to discover."""
         for node in registered_as("member")[1:]:
             yield f"sentinel known-replica {self.master_name} {address_of(node)} {PORT}"
 
@@ -285,13 +284,13 @@ class Redis(RedisBase):
         write_lines(NODE_DIR / "sentinel.conf", sentinel)
 
     def _prepare_files(self) -> None:
-        """Once they exist, the two files remember who the master is."""
+        """Writes the files if needed. Existing files record the current master."""
         first = address_of(registered_as("member")[0])
         if WAS_READY and self.files != "keep":
             self._write_files(next(self.masters(), first) if self.files == "ask" else first)
         elif not (NODE_DIR / "sentinel.conf").exists():
             self._write_files(first, knows_others=True)
-            if first != IP:  # a replica that comes too early loses a second
+            if first != IP:  # a replica that starts too early loses a second
                 wait_until(lambda: is_listening(first, PORT), timeout_s=3, every_s=0.03)
 
     # ---- starting ----
@@ -334,7 +333,7 @@ class Redis(RedisBase):
         ).run()
 
     def _sentinel_command(self) -> list[str]:
-        """It gets a log of its own: a silent Redis beside a Sentinel that talks is a sign."""
+        """Returns Sentinel's command. It logs separately, so that a silent Redis is noticeable."""
         logs = os.getenv("RINGLEADER_LOGS")
         log_file = ["--logfile", f"{logs}/{NODE}.sentinel.log"] if logs else []
         return [self.program, "sentinel.conf", "--sentinel", *log_file]
@@ -356,7 +355,7 @@ class Redis(RedisBase):
             raise UsageError(": ".join(filter(None, match.groups())) if match else "Sentinel exits")
 
     def _tune(self, sentinel: Process) -> None:
-        """A Sentinel that was paused does nothing for 30 s. Redis 6 cannot change that."""
+        """Shortens the 30 s TILT period that follows a pause. Redis 6 cannot change it."""
         if wait_for_listener(sentinel, SENTINEL_PORT) and USE_SHORT_TIMEOUTS:
             attempt(self.sentinel_request, NODE, "DEBUG", "tilt-period", SHORT_TILT_MS)
 
@@ -367,9 +366,9 @@ class Redis(RedisBase):
         return run_manager(self._sentinel_command(), self._tune, NODE not in MEMBERS)
 
     def restart_server(self) -> None:
-        """start() brings Redis back within a second."""
+        """Does nothing, because start() restarts Redis within a second."""
 
-    # ---- watching ----
+    # ---- monitoring ----
 
     def sentinel_request(self, node: str, *words: object) -> object:
         return self.admin_connection(node, SENTINEL_PORT).execute_command("SENTINEL", *words)
@@ -383,7 +382,7 @@ class Redis(RedisBase):
         return str(reply["ip"])
 
     def masters(self) -> Iterator[str]:
-        """Yields the master according to each Sentinel that answers."""
+        """Yields the master according to each responding Sentinel."""
         return filter(None, (attempt(self.named_master, node) for node in sentinel_nodes()))
 
     def can_fail_over(self) -> bool:
@@ -403,7 +402,8 @@ class Redis(RedisBase):
         )
 
     def _voters(self) -> list[str]:
-        """Each Sentinel votes, also that of a monitor."""
+        """Returns the nodes with a Sentinel, including monitors, or [] if that was always all
+        nodes."""
         voters = sorted(sentinel_nodes())
         self._voters_differ |= voters != NODES
         return voters if self._voters_differ else []
@@ -424,13 +424,14 @@ class Redis(RedisBase):
             return self._server_role()
 
     def _sentinel_has_work(self, followed: str | None) -> bool:
-        """Tells whether a failover is due and possible, or this replica has missed one."""
+        """Returns true if a failover is due and possible, or this replica has missed one."""
         sentinel = self.connection(port=SENTINEL_PORT, timeout_s=0.3)
         master = sentinel.execute_command("SENTINEL MASTER", self.master_name)
         if not master["is_odown"]:
             return bool(master["ip"] != followed and not master["is_sdown"])
 
-        sentinel.execute_command("SENTINEL", "CKQUORUM", self.master_name)  # or it raises
+        # Raises without a quorum.
+        sentinel.execute_command("SENTINEL", "CKQUORUM", self.master_name)
         replicas = sentinel.sentinel_slaves(self.master_name)
         return any(item["slave-priority"] and not item["is_sdown"] for item in replicas)
 
@@ -519,7 +520,7 @@ class Redis(RedisBase):
 
     @action
     def leave(self) -> str:
-        """Stops this node's servers and removes it. It is a spare then."""
+        """Stops this node's servers, removes it, and makes it a spare."""
         become_spare()
         attempt(self.admin_connection(port=SENTINEL_PORT).shutdown)
         SENTINEL_STARTED.clear()
@@ -527,14 +528,14 @@ class Redis(RedisBase):
 
 
 class SentinelClient(PrimaryClient):
-    """Finds the master by the driver's Sentinel, unless it goes through a proxy."""
+    """Finds the master through redis-py's Sentinel, unless it uses a proxy."""
 
     def __init__(self, system: Redis) -> None:
         self._system = system
         self._proxies = proxies()
         super().__init__(system.connect, self._proxies or [system.master_name])
 
-        # After a restart, the Sentinel on this node names the old master, so it is asked last.
+        # After a restart, the local Sentinel names the old master, so query it last.
         nodes = PEERS if IS_EXTERNAL_CLIENT else [*PEERS, NODE] if WAS_READY else [NODE, *PEERS]
         self._sentinels = redis.Sentinel(
             [(node, SENTINEL_PORT) for node in nodes],
@@ -546,7 +547,7 @@ class SentinelClient(PrimaryClient):
         return super().connect_to_primary(master)
 
     def read(self) -> Iterable[int]:
-        """It asks the master that a majority names. Of two Sentinels one is enough."""
+        """Reads from the master that most Sentinels name. With two Sentinels, one suffices."""
         count = len(sentinel_nodes())
         majority = count // 2 + 1 if count > 2 else 1
         votes: Counter[str] = Counter()

@@ -1,4 +1,4 @@
-"""Redis Cluster."""
+"""Adapter for Redis Cluster."""
 
 import os
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -32,11 +32,11 @@ from ringleader.shared.redis import CONFIG_ERROR, PORT, RedisBase, initial_id
 
 BUS_PORT = 16379
 SLOTS = 16384
-SLOT = 158  # of the clients' key
+SLOT = 158  # the hash slot of the clients' key
 
 
 class Entry:
-    """A line of CLUSTER NODES, as `host` has sent it. `node` is None if no node has its address."""
+    """A line of CLUSTER NODES from `host`. `node` is None for an unknown address."""
 
     def __init__(self, line: str, host: str) -> None:
         self.id, address, flags, self.master_id, _, _, self.epoch, _, *slots = line.split()
@@ -49,8 +49,8 @@ class Entry:
 
 
 def voters(entries: Sequence[Entry]) -> list[str]:
-    """A failover needs a majority of all masters, of which the shard's own has failed. If their
-    number is odd, that is the same as a majority of the others."""
+    """Returns the voting masters. A failover needs a majority of all masters, including the failed
+    one. For an odd count, that equals a majority of the others."""
     masters = [item for item in entries if item.has_slots]
     if len(masters) % 2 and len(masters) > 1:
         masters = [item for item in masters if not item.is_leader]
@@ -136,7 +136,7 @@ class RedisCluster(RedisBase):
         )
 
     def _initial_table(self, members: Sequence[str]) -> Iterator[str]:
-        """Yields nodes.conf as `redis-cli --cluster create` would leave it, only sooner."""
+        """Yields nodes.conf as `redis-cli --cluster create` would, but faster."""
         for i, node in enumerate(members):
             if i < self.shards:
                 slots = i - 1 if i else f"{self.shards - 1}-{SLOTS - 1}"
@@ -178,10 +178,10 @@ class RedisCluster(RedisBase):
         command = [self.program, "redis.conf"]
         return Server(command, "always", config_error=CONFIG_ERROR, on_line=self.watch_log).run()
 
-    # ---- watching ----
+    # ---- monitoring ----
 
     def cluster(self, *words: object, host: str = NODE) -> str:
-        """Sends a subcommand of CLUSTER, and returns the answer as it comes."""
+        """Runs a CLUSTER subcommand, and returns the raw reply."""
         return str(self.connection(host).execute_command("CLUSTER", *words))
 
     def table(self, host: str = NODE) -> list[Entry]:
@@ -209,7 +209,7 @@ class RedisCluster(RedisBase):
         return Role(name, master.epoch, master.node, voters(entries)) if master else Role(name)
 
     def holds_data(self) -> bool:
-        """Only a node that serves another shard does not. One that has lost its place should."""
+        """Returns false only for a node of another shard, not for a node without a shard."""
         myself, *_ = entries = self.table()
         shard = myself.id, myself.master_id
         return not any(
@@ -217,9 +217,8 @@ class RedisCluster(RedisBase):
         )
 
     def read_local(self) -> Iterable[int]:
-        self.admin_connection().execute_command(
-            "READONLY"
-        )  # or a replica would redirect to its master
+        # Otherwise a replica would redirect to its master.
+        self.admin_connection().execute_command("READONLY")
         return super().read_local()
 
     def client(self) -> Client:
@@ -268,7 +267,7 @@ class RedisCluster(RedisBase):
 
     @action
     def remove(self, target: str) -> str:
-        """CLUSTER FORGET on all other nodes that answer"""
+        """CLUSTER FORGET on all other reachable nodes"""
         node_id = self._id_of(target)
         others = [node for node in NODES if node != target]
         done = [node for node in others if attempt(self.cluster, "FORGET", node_id, host=node)]

@@ -1,4 +1,4 @@
-"""PostgreSQL with repmgr."""
+"""Adapter for PostgreSQL with repmgr."""
 
 import os
 import re
@@ -87,7 +87,7 @@ QUOTED_VALUE = re.compile(r' \(provided: .*|(?<=unable to interpret) ".*"')  # i
 
 
 def repmgr_program(name: str) -> Path:
-    """It is built for one major version of PostgreSQL, and usually installed beside that."""
+    """Locates a repmgr program, usually next to the PostgreSQL version that it was built for."""
     sibling = program(name)
     return find_selected(name) or (
         sibling if sibling.exists() else Path(shutil.which(name) or sibling)
@@ -111,7 +111,7 @@ def repmgr_line(*words: str) -> str:
 
 
 def check_result(status: int, text: str) -> None:
-    """Logs what repmgr has said. Its reason for a failure is in the first error."""
+    """Logs repmgr's output. Raises Failed with its first error if `status` is nonzero."""
     if text:
         log(text.rstrip())
     if status != 0:
@@ -120,7 +120,7 @@ def check_result(status: int, text: str) -> None:
 
 
 def repmgr(*words: str) -> str:
-    """Returns its standard output."""
+    """Runs repmgr, and returns its stdout."""
     command = [*unprivileged_prefix(), *repmgr_command(*words)]
     done = subprocess.run(command, capture_output=True, text=True, errors="replace", cwd="/")
     check_result(done.returncode, done.stderr)
@@ -128,7 +128,7 @@ def repmgr(*words: str) -> str:
 
 
 def dump_settings() -> dict[str, str]:
-    """Returns all that repmgr knows, as it has understood this node's file."""
+    """Returns all settings as repmgr parsed them."""
     return dict(line.partition("|")[::2] for line in repmgr("--dump-config").splitlines())
 
 
@@ -138,7 +138,7 @@ def repmgrd_command() -> list[str]:
 
 
 def run_repmgrd() -> None:
-    """As under Debian's init script, nothing starts it again by itself."""
+    """Runs repmgrd on request. As with Debian's init script, it never restarts automatically."""
     while True:
         wait_until(lambda: REPMGRD_REQUESTED and Session(NODE))
         REPMGRD_REQUESTED.clear()
@@ -215,7 +215,7 @@ class Repmgr(PostgresCluster):
         user_config = merge(*servers) if servers else PARAMETERS_WITHOUT_FILE
         self.parameters = merge({"shared_buffers": "16MB"}, user_config, self.parameter_overrides)
 
-        # A node without a file must still use the database that has the records of the others.
+        # A node without a file must use the same metadata database as the others.
         login = next(iter(managers.values()), {}).get("conninfo", {})
         without_file = merge(WITHOUT_FILE, {"conninfo": pick(login, ("user", "dbname"))})
         self.manager = merge(
@@ -243,7 +243,7 @@ class Repmgr(PostgresCluster):
         return f"{super().version()}, {self._repmgr_version()}"
 
     def running_version(self) -> str:
-        """A running repmgrd cannot be asked."""
+        """Uses the installed repmgr version, since a running repmgrd cannot be queried."""
         return f"{super().running_version()}, {self._repmgr_version()}"
 
     def check_upgrade(self, old: str, new: str) -> None:
@@ -323,7 +323,7 @@ class Repmgr(PostgresCluster):
         repmgr("standby", "clone", "-d", self._conninfo(source), *flags)
 
     def _register_with(self, upstream: str) -> None:
-        """A new node must not take over the record of another that has the same ID."""
+        """Registers this node. A new node must not overwrite a record with the same ID."""
         force = ["--force"] if WAS_READY else []
         if KIND == "witness":
             repmgr("witness", "register", "-d", self._conninfo(upstream), *force)
@@ -334,7 +334,7 @@ class Repmgr(PostgresCluster):
             repmgr("standby", "register", *flags, *force)
 
     def _wait_for_turn(self) -> None:
-        """The nodes join one after the other, and witnesses last."""
+        """Waits for this node's turn: nodes join sequentially, witnesses last."""
         if turn := [*MEMBERS, *registered_as("witness")].index(NODE):
             query = "select count(*) from repmgr.nodes"
             wait_until(lambda: self.records(MEMBERS[0]).value(query) == turn)
@@ -378,7 +378,7 @@ class Repmgr(PostgresCluster):
             wait_until(has_exited, timeout_s=5)
 
     def _repmgrd_pid(self) -> int:
-        """Returns 0 if none runs."""
+        """Returns repmgrd's PID, or 0 if it is not running."""
         query = "select repmgr.get_repmgrd_pid() where repmgr.repmgrd_is_running()"
         return int(self.records().value(query) or 0)
 
@@ -394,7 +394,7 @@ class Repmgr(PostgresCluster):
         os.chdir("/")
         return run_manager(repmgrd_command())
 
-    # ---- watching ----
+    # ---- monitoring ----
 
     def role(self) -> Role:
         role = super().role()
@@ -418,7 +418,7 @@ class Repmgr(PostgresCluster):
         return self.read_parameters("wal_log_hints", *self.parameter_overrides)
 
     def configured_settings(self) -> Mapping[str, object]:
-        """A running repmgrd tells none."""
+        """Includes repmgr's settings, which a running repmgrd does not report."""
         known = dump_settings()
         return {
             **self.configured_parameters(
@@ -430,27 +430,27 @@ class Repmgr(PostgresCluster):
         }
 
     def _roles_of_others(self) -> dict[str, Role]:
-        """Returns those of the members that answer."""
+        """Returns the roles of the other reachable members."""
         sessions = {node: attempt(self.connect, node) for node in MEMBERS if node != NODE}
         return {
             node: role for node, item in sessions.items() if item and (role := attempt(item.role))
         }
 
     def _other_primary(self) -> str:
-        """Of several, it is the one on the latest timeline."""
+        """Returns the other primary with the latest timeline."""
         roles = self._roles_of_others().items()
         primaries = [(role.term, node) for node, role in roles if role.name == "leader"]
         if not primaries:
             raise Refused("no other node is a primary")
         _, primary = max(primaries)
 
-        # repmgr registers a promotion a moment after it has happened.
+        # repmgr records a promotion shortly after it happens.
         query = "select type = 'primary' from repmgr.nodes where node_id = %s"
         wait_until(lambda: self.records(primary).value(query, self._id_of(primary)), timeout_s=5)
         return primary
 
     def _is_superseded(self) -> bool:
-        """Tells whether another primary has taken over from this stopped or running server."""
+        """Returns true if another primary has taken over from this stopped or running server."""
         local = None if has_exited() else self.admin_session().role()
         if local and local.name != "leader":
             return False
@@ -511,7 +511,7 @@ class Repmgr(PostgresCluster):
         if source == NODE:
             raise Refused(f"{NODE} cannot be a clone of itself")
 
-        REPMGRD_REQUESTED.clear()  # it would exit on a clone that is not registered yet
+        REPMGRD_REQUESTED.clear()  # repmgrd would exit on an unregistered clone
         if pid := attempt(self._repmgrd_pid):
             os.kill(pid, signal.SIGTERM)
         self._stop_postgres()

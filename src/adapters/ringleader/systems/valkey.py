@@ -1,11 +1,11 @@
-"""Valkey with Sentinel."""
+"""Adapter for Valkey with Sentinel."""
 
 from ringleader import action
 from ringleader.systems.redis import Redis
 
 
 class Valkey(Redis):
-    """Valkey is set up, watched and used exactly as Redis is: see `ringleader help redis`."""
+    """Valkey is set up, monitored and used like Redis: see `ringleader help redis`."""
 
     title = "Valkey with Sentinel"
     product = "Valkey"

@@ -1,11 +1,11 @@
-"""Valkey Cluster."""
+"""Adapter for Valkey Cluster."""
 
 from ringleader.systems.redis_cluster import RedisCluster
 from ringleader.systems.valkey import Valkey
 
 
 class ValkeyCluster(RedisCluster):
-    """It is set up, watched and used as Redis Cluster is: see `ringleader help redis-cluster`."""
+    """Valkey Cluster is used like Redis Cluster: see `ringleader help redis-cluster`."""
 
     title = "Valkey Cluster"
     product = Valkey.product

@@ -1,4 +1,4 @@
-"""Vault, on its own Raft or on Consul or etcd."""
+"""Adapter for Vault, on integrated Raft, Consul or etcd."""
 
 import json
 import math
@@ -83,7 +83,7 @@ SHORT_RAFT = {
 }
 SHORT_AUTOPILOT = {"server_stabilization_time": "1s"}  # until a new node may vote
 STORAGE_TIMEOUTS = (*SHORT_RAFT, "session_ttl", "lock_wait_time", "lock_timeout")
-SERVER_DURATIONS = {  # with the unit in which the server reports each, in seconds
+SERVER_DURATIONS = {  # the server's unit for each, in seconds
     "server.max_lease_ttl": 1,
     "server.default_lease_ttl": 1,
     "server.default_max_request_duration": 1e-9,
@@ -96,14 +96,14 @@ def url_of(host: str, port: int = PORT) -> str:
 
 
 class Api:
-    """That of one Vault, or of a proxy."""
+    """The HTTP API of a Vault server or proxy."""
 
     def __init__(self, host: str = NODE, timeout_s: float = 1) -> None:
         self.host = host
         self._timeout_s = timeout_s
 
     def request(self, path: str, body: object = None, method: str = "") -> Any:
-        """A standby must not forward a request, so that it is known which node has answered."""
+        """Sends a request with forwarding disabled, so that the responding node is known."""
         headers = {
             "X-Vault-Token": (attempt(SECRETS.read_text) or "-").split()[-1],
             "X-Vault-Request": "true",
@@ -127,7 +127,7 @@ class Api:
         return not health["sealed"] and not health["standby"]
 
     def node(self) -> str | None:
-        """A proxy may send each request to another node."""
+        """Returns None for a proxy, which may route each request differently."""
         return self.host if self.host in MEMBERS else None
 
     def put(self, number: int) -> None:
@@ -156,9 +156,9 @@ class Api:
         return has_cluster and Api(self.host, timeout_s=30).request("sys/unseal", {"key": key})
 
     def unseal(self, timeout_s: float = math.inf) -> None:
-        """A new node must have found the cluster first, and stays sealed until it has joined. It
-        must not get the key again meanwhile: it would be unsealed twice, and then not notice when
-        it loses the leadership."""
+        """Submits the key once the node has found the cluster, and waits until it is unsealed. A
+        second submission would unseal it twice, and it would then not notice losing the
+        leadership."""
         has_key = wait_until(self._submit_key, timeout_s, every_s=0.3)
         if not has_key or not wait_until(lambda: not self.health()["sealed"], timeout_s):
             raise Failed(f"{self.host} is still sealed")
@@ -191,7 +191,8 @@ def storage_command(storage: str) -> list[str]:
 
 
 def keep_storage_running(storage: str) -> None:
-    """Beside a member. SIGTERM must not reach it, because Vault needs it to release its lock."""
+    """Supervises a member's storage server. It is shielded from SIGTERM, because Vault needs it to
+    release its lock."""
     joining: list[str] = []
     while True:
         if flags := attempt(ETCD_JOIN_FLAGS.read_text):
@@ -234,7 +235,7 @@ def check_consul() -> None:
 
 
 def check_etcd() -> None:
-    """A member answers a linearizable read only once it has caught up."""
+    """Checks replication with a linearizable read, which only a caught-up member serves."""
     if not attempt(etcd.gateway_request, NODE, "kv/range", key="AA=="):
         raise Failed("its etcd member answers no read")
 
@@ -320,7 +321,7 @@ class Vault(System):
         self.has_raft = self.storage == "raft"
         if not self.has_raft:
             self.title = f"Vault on {self.storage}"
-            if "storage" not in self.user_config:  # it has to share that of the others
+            if "storage" not in self.user_config:  # use the other nodes' storage
                 shared = merge_layers(map(filter_settings, storages[self.storage]))
                 self.user_config["storage"] = shared["storage"]
 
@@ -339,7 +340,7 @@ class Vault(System):
             SHORT_AUTOPILOT if is_short else {}, with_prefix(self.overrides, "autopilot.")
         )
         self._unsealer = Thread()
-        if self.unsealing == "auto":  # without that stanza, their nodes stay sealed after a restart
+        if self.unsealing == "auto":  # without `seal`, the user's nodes stay sealed after a restart
             self.list_defaults(["seal"])
         else:
             self.procedures = dict.fromkeys(SEALING_FAULTS, "unseal")
@@ -355,7 +356,7 @@ class Vault(System):
 
         parameters = {**self.parameters, **self.effective_settings}
         if self.storage == "consul":
-            # A session lasts up to twice its time; then comes a lock delay.
+            # A session lasts up to twice its TTL, followed by the lock delay.
             return 2 * seconds(parameters.get("session_ttl", 15)) + 15
         if self.storage == "etcd":
             return seconds(parameters.get("lock_timeout", 15)) + 5
@@ -429,13 +430,13 @@ class Vault(System):
         ).run()
 
     def after_start(self) -> None:
-        """It ends when all nodes vote. Until then the cluster would not survive the loss of A."""
+        """Initializes Vault, and waits until all nodes vote, so that it survives losing A."""
         initial_members = registered_as("member")
         first = Api(initial_members[0], timeout_s=60)
         wait_until(first.health)
         try:
             created = first.request("sys/init", {"secret_shares": 1, "secret_threshold": 1})
-        except HttpError as error:  # only now does Vault parse most parameters of Raft
+        except HttpError as error:  # Vault parses most Raft parameters only now
             raise Failed(redact_values(str(error), self.parameters)) from None
 
         write_lines(SECRETS, [created["keys"][0], created["root_token"]])
@@ -453,7 +454,7 @@ class Vault(System):
         if self.has_raft:
             wait_until(lambda: len(first.voters()) == len(initial_members), every_s=0.3)
 
-    # ---- watching ----
+    # ---- monitoring ----
 
     def role(self) -> Role | None:
         if KIND == "witness":
@@ -486,7 +487,7 @@ class Vault(System):
         return f"Vault {Api(timeout_s=5).health()['version']}"
 
     def read_settings(self) -> Mapping[str, object]:
-        """A standby refuses to show its configuration. That of autopilot is the cluster's."""
+        """Returns the settings. A standby does not expose its own; autopilot's are cluster-wide."""
         if KIND == "witness":
             return {}
 
@@ -610,7 +611,7 @@ class Vault(System):
 
     @action
     def recover(self) -> str:
-        """Restarts this node with a peers.json of the members that it reaches."""
+        """Restarts this node with a peers.json of the reachable members."""
         self._require_raft()
         nodes = [node for node in MEMBERS if node == NODE or is_listening(node, PORT)]
         peers = [{"id": node, "address": f"{node}:{CLUSTER_PORT}"} for node in nodes]
@@ -628,7 +629,7 @@ class Vault(System):
 
     @action
     def snapshot(self) -> str:
-        """`operator raft snapshot save`, to a place that no fault reaches"""
+        """`operator raft snapshot save`, to a location that faults do not affect"""
         self._snapshot_command("save")
         return "a snapshot is saved"
 

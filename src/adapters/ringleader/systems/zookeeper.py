@@ -1,4 +1,4 @@
-"""ZooKeeper."""
+"""Adapter for ZooKeeper."""
 
 import logging
 import os
@@ -85,7 +85,7 @@ SHORT_SETTINGS = {
     "tickTime": 400,
     "cnxTimeout": 1000,
     "fastleader.maxNotificationInterval": 1000,
-    "maxSessionTimeout": 40_000,  # it is 20 ticks, and short ones must not shorten any session
+    "maxSessionTimeout": 40_000,  # defaults to 20 ticks; short ticks must not shorten sessions
 }
 REPORTED = (*DEFAULTS, "minSessionTimeout", "maxSessionTimeout", "forceSync")
 
@@ -112,7 +112,7 @@ def release_jars(folder: Path) -> list[Path]:
 
 
 def entry_path(node: str) -> Path:
-    """The list of servers is kept as a shared file for each line."""
+    """Returns the shared file that holds a node's line of the server list."""
     return SHARED_DIR / f"server-{node}"
 
 
@@ -124,7 +124,7 @@ def four_letter_word(word: str, separator: str) -> dict[str, str]:
 
 
 def current_leader() -> str | None:
-    """No status names the leader, but a follower has an established connection to it."""
+    """Returns the leader's address from the quorum connection, since no status reports it."""
     for line in Path("/proc/net/tcp").read_text().splitlines():
         remote, tcp_state = line.split()[2:4]
         if remote.endswith(f":{QUORUM_PORT:04X}") and tcp_state == "01":
@@ -158,11 +158,11 @@ class Session:
             raise TimeoutError("it opens no session")
 
     def numbers(self) -> Iterable[int]:
-        """The server answers from its own copy."""
+        """Returns the numbers from the server's local copy."""
         return map(int, self.driver.get_children_async("/writes").get(timeout=10))
 
     def close(self) -> None:
-        """The driver waits for the server's answer, so that is left to a thread."""
+        """Closes in a thread, because the driver waits for the server."""
 
         def end() -> None:
             self.driver.stop()
@@ -177,7 +177,7 @@ class ZnodeClient(Client):
         self._link = Reconnector(lambda host: Session(host, timeout_s), CLIENT_HOSTS)
 
     def write(self, number: int) -> None:
-        """The node forwards it, and does not say to which leader."""
+        """Creates a znode. The server forwards the write, so the leader is unknown."""
         with self._link as session:
             request = session.driver.create_async(f"/writes/{number}", makepath=True)
             request.get(timeout=self._timeout_s)
@@ -188,7 +188,8 @@ class ZnodeClient(Client):
         return status is not None, self._link.host
 
     def read(self) -> Iterable[int]:
-        """After a write of its own, a session sees all earlier ones. `sync` asks no majority."""
+        """Writes first, so the session sees all earlier writes. `sync` does not consult a
+        majority."""
         with self._link as session:
             session.driver.set_async("/writes", b"").get(timeout=5)
             return session.numbers()
@@ -249,7 +250,7 @@ class ZooKeeper(System):
             **self.overrides,
         }
 
-        # A file for all nodes may be that of an observer, which does not make them all observers.
+        # A shared file may come from an observer, but must not make every node an observer.
         is_template = len(self.config.layers(ZOO_FILE)) == 1
         local_files = [
             file for file in self.config.files(ZOO_FILE) if file.nodes or not is_template
@@ -297,7 +298,7 @@ class ZooKeeper(System):
         return f"server.{NUMBER}={NODE}:{QUORUM_PORT}:{ELECTION_PORT}{kind}{client_port}"
 
     def _server_lines(self) -> list[str]:
-        """With dynamic reconfiguration, ZooKeeper moves them to a file of its own."""
+        """Returns the server list, or the reference to ZooKeeper's dynamic configuration file."""
         for line in (attempt(ZOO_CFG.read_text) or "").splitlines():
             if self.is_dynamic and line.startswith("dynamicConfigFile="):
                 return [line]
@@ -319,7 +320,7 @@ class ZooKeeper(System):
         owner = self.config.identity_owner(SERVER_ID)
         if not IS_SINGLE_NODE:
             entries = self._server_lines()
-            if owner != NODE:  # its file takes the entry of another server for its own
+            if owner != NODE:  # reproduce a file that claims another server's entry
                 entries = [entry.replace(f"={owner}:", "=0.0.0.0:") for entry in entries]
             lines += [*entries, "standaloneEnabled=false"]
 
@@ -344,7 +345,7 @@ class ZooKeeper(System):
         command = [*java, "org.apache.zookeeper.server.quorum.QuorumPeerMain", "./zoo.cfg"]
         return Server(command, config_error=CONFIG_ERROR, settings=self.zoo_cfg).run()
 
-    # ---- watching ----
+    # ---- monitoring ----
 
     def can_fail_over(self) -> bool:
         return "Mode" in four_letter_word("srvr", ": ")
@@ -355,7 +356,7 @@ class ZooKeeper(System):
         if IS_SINGLE_NODE:
             return Role("leader") if mode else None
 
-        epoch = (NODE_DIR / "version-2/currentEpoch").read_text()  # its Zxid can hold an old one
+        epoch = (NODE_DIR / "version-2/currentEpoch").read_text()  # Zxid may show an old epoch
         if mode == "leader":
             return Role(mode, epoch, voters=voters())
         if mode in ("follower", "observer"):
@@ -378,7 +379,7 @@ class ZooKeeper(System):
         return pick(settings, [*REPORTED, *self.configured_settings()])
 
     def configured_settings(self) -> Mapping[str, object]:
-        """peerType is a role, and so counts only where the list of servers has won over it."""
+        """Includes peerType only where the server list overrides it."""
         names = (name for name in (*REPORTED, *self.overrides) if name != "peerType")
         configured = pick(self.zoo_cfg, names)
         if self.is_configured_as_observer and not self.observes:
@@ -411,7 +412,7 @@ class ZooKeeper(System):
 
     @action
     def remove(self, target: str) -> str:
-        """Removes the target from that list."""
+        """Removes the target from the list of servers."""
         self._reconfigure(target, joining=None, leaving=str(NODES.index(target) + 1))
         entry_path(target).unlink(missing_ok=True)
         return f"{target} is no longer in the list of servers"
