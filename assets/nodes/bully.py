@@ -16,7 +16,7 @@ import sys
 
 BEAT = {"wake_in_ms": 50}  # the time between a leader's heartbeats
 ANSWER = {"wake_in_ms": 100}  # a live node has answered by then
-PATIENCE = {"wake_in_ms": 200}  # the election timeout
+TIMEOUT = {"wake_in_ms": 200}  # the election timeout
 
 
 def send(dest, **body):
@@ -27,34 +27,34 @@ for line in sys.stdin:
     message = json.loads(line)
     sender, body = message["src"], message["body"]
     kind = body["type"]
-    stand = lead = False
+    campaign = lead = False
     timer = {}  # empty: the running timer is left as it is
 
     if kind == "init":
         name = body["node_id"]
         others = [node for node in body["node_ids"] if node != name]
-        better = [node for node in others if node < name]
+        higher = [node for node in others if node < name]
         role, leader = "follower", None
         send(sender, type="init_ok", in_reply_to=body["msg_id"])
-        stand = True
+        campaign = True
     elif "memory" in message:
         role, leader = message["memory"]
 
     if kind == "election":  # a node of lower priority misses the leader
         send(sender, type="alive")
     elif kind == "alive" and role == "candidate":  # a node of higher priority takes over
-        role, timer = "follower", PATIENCE
+        role, timer = "follower", TIMEOUT
     elif kind in ("coordinator", "beat") and sender < name:
-        role, leader, timer = "follower", sender, PATIENCE
+        role, leader, timer = "follower", sender, TIMEOUT
     elif kind == "wake":
-        stand = role == "follower"  # the leader is silent
-        lead = not stand  # no node of higher priority has answered, or a heartbeat is due
+        campaign = role == "follower"  # the leader is silent
+        lead = not campaign  # no node of higher priority has answered, or a heartbeat is due
 
-    if stand:
+    if campaign:
         role, leader, timer = "candidate", None, ANSWER
-        for node in better:
+        for node in higher:
             send(node, type="election")
-        lead = not better
+        lead = not higher
 
     if lead:
         for node in others:

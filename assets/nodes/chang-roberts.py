@@ -16,7 +16,7 @@ import sys
 
 BEAT = {"wake_in_ms": 50}  # the time between a leader's heartbeats
 ANSWER = {"wake_in_ms": 100}  # a live node has answered "got" by then
-PATIENCE = {"wake_in_ms": 500}  # the election timeout, which is longer than an election
+TIMEOUT = {"wake_in_ms": 500}  # the election timeout, which is longer than an election
 
 
 def send(dest, **body):
@@ -27,7 +27,7 @@ for line in sys.stdin:
     message = json.loads(line)
     sender, body = message["src"], message["body"]
     kind, candidate = body["type"], body.get("candidate")
-    stand = lead = False
+    campaign = lead = False
     pass_on = []  # the candidates whose names this node sends on
     timer = {}  # empty: the running timer is left as it is
 
@@ -37,7 +37,7 @@ for line in sys.stdin:
         ring = nodes  # without the nodes that have not answered in this election
         passed = {}  # names sent without a "got" so far, {candidate: to whom}
         send(sender, type="init_ok", in_reply_to=body["msg_id"])
-        stand = True
+        campaign = True
     elif "memory" in message:
         role, leader, ring, passed = message["memory"]
 
@@ -52,9 +52,9 @@ for line in sys.stdin:
     elif kind == "got" and candidate in passed:
         del passed[candidate]
         if not passed:
-            timer = PATIENCE
+            timer = TIMEOUT
     elif kind == "beat" and sender < name:
-        role, leader, timer = "follower", sender, PATIENCE
+        role, leader, timer = "follower", sender, TIMEOUT
     elif kind == "wake" and role == "leader":
         lead = True  # it is time for a heartbeat
     elif kind == "wake":
@@ -62,9 +62,9 @@ for line in sys.stdin:
         ring = [node for node in ring if node not in passed.values()]
         pass_on = [node for node in ring if node in passed]
         passed = {}
-        stand = not pass_on
+        campaign = not pass_on
 
-    if stand:
+    if campaign:
         role, leader, pass_on = "candidate", None, [name]
     if pass_on:
         after = ring[(ring.index(name) + 1) % len(ring)]

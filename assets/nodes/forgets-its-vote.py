@@ -23,16 +23,16 @@ for line in sys.stdin:
     message = json.loads(line)
     sender, body = message["src"], message["body"]
     kind = body["type"]
-    patience = {"wake_in_ms": 150 + message["seed"] % 150}
+    timeout = {"wake_in_ms": 150 + message["seed"] % 150}
     timer = {}  # empty: the running timer is left as it is
-    say, to = None, []
+    outgoing, to = None, []
 
     if kind == "init":
         name, nodes = body["node_id"], body["node_ids"]
         others = [node for node in nodes if node != name]
         role, leader, votes = "follower", None, {}
         term, vote = body["stored"] or [0, None]
-        timer = patience
+        timer = timeout
         send(sender, type="init_ok", in_reply_to=body["msg_id"])
     elif "memory" in message:
         role, leader, votes, term, vote = message["memory"]
@@ -44,28 +44,28 @@ for line in sys.stdin:
 
     if kind == "wake" and role != "leader" or kind == "stand" and body.get("term", term) == term:
         role, leader, votes, term, vote = "candidate", None, {name: 1}, term + 1, name
-        timer = patience
-        say, to = "ask", others
+        timer = timeout
+        outgoing, to = "ask", others
     elif kind == "ask" and body["term"] == term and vote in (None, sender):
-        vote, timer = sender, patience
-        say, to = "vote", [sender]
+        vote, timer = sender, timeout
+        outgoing, to = "vote", [sender]
     elif kind == "vote" and body["term"] == term and role == "candidate":
         votes[sender] = 1
     elif kind == "beat" and body["term"] == term:
-        role, leader, votes, timer = "follower", sender, {}, patience
+        role, leader, votes, timer = "follower", sender, {}, timeout
     elif kind == "resign" and role == "leader":  # another node starts an election at once
-        role, leader, votes, timer = "follower", None, {}, patience
-        say, to = "stand", [others[message["seed"] % len(others)]]
+        role, leader, votes, timer = "follower", None, {}, timeout
+        outgoing, to = "stand", [others[message["seed"] % len(others)]]
 
     # A majority of the votes makes this node the leader. A leader's timer triggers its heartbeats.
     if len(votes) > len(nodes) / 2 or kind == "wake" and role == "leader":
         role, leader, votes, timer = "leader", name, {}, BEAT
-        say, to = "beat", others
+        outgoing, to = "beat", others
 
     if [term, vote] != stored:
         send("ringleader", type="store", value=[term, None])
     for node in to:
-        send(node, type=say, term=term)
+        send(node, type=outgoing, term=term)
 
     memory = [role, leader, votes, term, vote]
     send("ringleader", type="state", role=role, term=term, leader=leader, memory=memory, **timer)

@@ -13,35 +13,35 @@ import sys
 
 BEAT = {"wake_in_ms": 50}  # the time between a leader's heartbeats
 ANSWER = {"wake_in_ms": 100}  # a live node has answered "got" by then
-PATIENCE = {"wake_in_ms": 500}  # the election timeout, which is longer than an election
+TIMEOUT = {"wake_in_ms": 500}  # the election timeout, which is longer than an election
 
 
 def send(dest, **body):
     print(json.dumps({"dest": dest, "body": body}), flush=True)
 
 
-def text(what):
-    return json.dumps(what, sort_keys=True)
+def text(payload):
+    return json.dumps(payload, sort_keys=True)
 
 
 for line in sys.stdin:
     message = json.loads(line)
     sender, body = message["src"], message["body"]
     kind, candidate, way = body["type"], body.get("candidate"), body.get("way")
-    stand = ask = lead = False
+    campaign = ask = lead = False
     pass_on = []  # the questions and answers that this node sends on
     timer = {}  # empty: the running timer is left as it is
 
     if kind == "init":
         name, nodes = body["node_id"], body["node_ids"]
         role, leader = "follower", None
-        far = answered = 0  # how far this node asks; which direction has answered, 1 or -1
+        reach = answered = 0  # how far this node asks; which direction has answered, 1 or -1
         ring = nodes  # without the nodes that have not answered in this election
         passed = {}  # questions and answers without a "got" so far, {body as text: to whom}
         send(sender, type="init_ok", in_reply_to=body["msg_id"])
-        stand = True
+        campaign = True
     elif "memory" in message:
-        role, leader, far, answered, ring, passed = message["memory"]
+        role, leader, reach, answered, ring, passed = message["memory"]
 
     if kind in ("question", "answer"):
         send(sender, type="got", what=body)
@@ -58,31 +58,31 @@ for line in sys.stdin:
         lead = role == "candidate"  # this node's question has gone round the ring
     elif kind == "answer" and candidate != name:
         pass_on = [body]
-    elif kind == "answer" and role == "candidate" and body["far"] == far:
+    elif kind == "answer" and role == "candidate" and body["far"] == reach:
         ask = answered == -way
         answered = way
     elif kind == "got" and text(body["what"]) in passed:
         del passed[text(body["what"])]
         if not passed:
-            timer = PATIENCE
+            timer = TIMEOUT
     elif kind == "beat" and sender < name:
-        role, leader, timer = "follower", sender, PATIENCE
+        role, leader, timer = "follower", sender, TIMEOUT
     elif kind == "wake" and role == "leader":
         lead = True  # it is time for a heartbeat
     elif kind == "wake":
         # Skip the nodes that did not answer "got", drop what they began, and send the rest again.
         ring = [node for node in ring if node not in passed.values()]
-        pass_on = [what for what in map(json.loads, sorted(passed)) if what["candidate"] in ring]
+        pass_on = [sent for sent in map(json.loads, sorted(passed)) if sent["candidate"] in ring]
         passed = {}
-        stand = not pass_on
+        campaign = not pass_on
 
-    if stand:
-        role, leader, far = "candidate", None, 0
-    if stand or ask:
-        far, answered = far * 2 or 1, 0
+    if campaign:
+        role, leader, reach = "candidate", None, 0
+    if campaign or ask:
+        reach, answered = reach * 2 or 1, 0
         for way in (1, -1):
             pass_on.append(
-                {"type": "question", "candidate": name, "far": far, "steps": far, "way": way}
+                {"type": "question", "candidate": name, "far": reach, "steps": reach, "way": way}
             )
     if pass_on and len(ring) == 1:
         lead = True  # no other node answers
@@ -92,15 +92,15 @@ for line in sys.stdin:
             if node != name:
                 send(node, type="beat")
     elif pass_on:
-        for what in pass_on:
-            node = ring[(ring.index(name) + what["way"]) % len(ring)]
-            send(node, **what)
-            passed[text(what)] = node
+        for payload in pass_on:
+            node = ring[(ring.index(name) + payload["way"]) % len(ring)]
+            send(node, **payload)
+            passed[text(payload)] = node
         timer = ANSWER
     if leader:
         ring, passed = nodes, {}
     if role != "candidate":
-        far = answered = 0
+        reach = answered = 0
 
-    memory = [role, leader, far, answered, ring, passed]
+    memory = [role, leader, reach, answered, ring, passed]
     send("ringleader", type="state", role=role, leader=leader, memory=memory, **timer)

@@ -19,8 +19,8 @@ for line in sys.stdin:
 
     if body["type"] == "init":
         name, nodes = body["node_id"], body["node_ids"]
-        patience = {"wake_in_ms": 100 + 50 * nodes.index(name)}  # shortest for the first
-        role, leader, timer = "follower", None, patience
+        timeout = {"wake_in_ms": 100 + 50 * nodes.index(name)}  # shortest for the first
+        role, leader, timer = "follower", None, timeout
         send(sender, type="init_ok", in_reply_to=body["msg_id"])
     elif "memory" in message:  # the model checker sets the state to continue from
         role, leader = message["memory"]
@@ -33,7 +33,7 @@ for line in sys.stdin:
             if node != name:
                 send(node, type="beat")
     elif body["type"] == "beat":
-        role, leader, timer = "follower", sender, patience
+        role, leader, timer = "follower", sender, timeout
 
     # Every answer ends with one `state`. Its `memory` must hold all that changes after `init`, so
     # add each new variable here and above. `memory` lets `test` run its model checker, too.

@@ -42,7 +42,7 @@ prepare_service() {
     local examples=assets/services locks=tests/data/systems/locks.py conda=~/.local/share/ringleader
     mkdir -p "$built"
     case $1 in
-    worker | worker-mended | cron-set-nx) python_service redis "$examples/$1.py" ;;
+    worker | worker-fixed | cron-set-nx) python_service redis "$examples/$1.py" ;;
     redis-py) python_service redis $examples/redis-py-lock.py ;;
     kazoo) python_service kazoo $examples/kazoo-election.py ;;
     psycopg2) python_service psycopg2 $examples/psycopg2-advisory-lock.py ;;

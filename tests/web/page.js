@@ -62,15 +62,15 @@ await claims({
     await page.keyboard.press('K');
     await shows(page, '★ B leads');
     await shows(page, /A is killed[^]*B requests votes[^]*B leads term 2/, '[aria-live]');
-    const told = await text(page, '#told'), since = await clock(page);
+    const told = await text(page, '#announcements'), since = await clock(page);
     await until('time to pass', async () => await clock(page) > since + 2);
-    assert.equal(await text(page, '#told'), told);
+    assert.equal(await text(page, '#announcements'), told);
     await page.keyboard.press('3');
-    await shows(page, 'C: follower, term 2, follows B', '#told');
+    await shows(page, 'C: follower, term 2, follows B', '#announcements');
     await page.keyboard.type('1,');
-    await shows(page, 'In the past, at', '#told');
+    await shows(page, 'In the past, at', '#announcements');
     await page.keyboard.type('ny');
-    await shows(page, 'why does B lead?', '#told');
+    await shows(page, 'why does B lead?', '#announcements');
     await page.keyboard.press('q');
     await shows(page, /^(?![^]*─ why)/);
   },
@@ -94,7 +94,7 @@ await claims({
 
   async 'a phone shows a ring that can be read, and fingers partition it, go back and ask why'() {
     const page = await led(FAST, PHONE);
-    const places = () => page.locator('#steady button').evaluateAll(
+    const places = () => page.locator('#primary button').evaluateAll(
       buttons => buttons.map(button => button.getBoundingClientRect().toJSON()));
     await shows(page, /╭ 5 E ● follower ─*╮ +╭ 2 B/);
     const before = await places();
@@ -144,7 +144,7 @@ await claims({
     await shows(page, '★ B leads');
     await page.getByText('C', { exact: true }).tap();
     await shows(page, '▸3 C');
-    await shows(page, /^kill leader\s+partition\s+revive\s+why\?$/, '#steady');
+    await shows(page, /^kill leader\s+partition\s+revive\s+why\?$/, '#primary');
     assert.doesNotMatch(await text(page), /\br revives/);
     await tap(page, 'more');
     await shows(page, /Faults[^]*Time[^]*Views[^]*All other commands/, '#all');
@@ -180,12 +180,12 @@ await claims({
   async 'the page says what it is, and its course is played by fingers and stays done'() {
     const page = await open(`${await serve()}/ringleader.html#--speed 10`, PHONE);
     const goOnTo = words => until(words, async () => {
-      const screen = await text(page), asked = await text(page, '#told');
+      const screen = await text(page), asked = await text(page, '#announcements');
       assert.doesNotMatch(screen, /\b([Pp]ress|Enter|Esc)\b/);
       if (screen.includes(words)) return true;
       if (!screen.includes('tap "')) return false;
-      await page.locator('#steady .asked').tap();
-      await until('another sentence', async () => await text(page, '#told') !== asked);
+      await page.locator('#primary .asked').tap();
+      await until('another sentence', async () => await text(page, '#announcements') !== asked);
     });
     await shows(page, 'elect a leader', '#intro');
     await tap(page, 'Start the course');

@@ -24,8 +24,8 @@ async function inPage() {
   return async (words) => {
     const { code, out } = await page.evaluate((words) => new Promise((resolve) => {
       let out = '';
-      const said = (text, fd) => { if (fd === 1) out += text; };
-      runs.start(words, { said, ended: (code) => resolve({ code, out }) });
+      const printed = (text, fd) => { if (fd === 1) out += text; };
+      runs.start(words, { printed, ended: (code) => resolve({ code, out }) });
     }), words);
     return { code, out: withoutBuild(out) };
   };

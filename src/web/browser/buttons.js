@@ -2,7 +2,7 @@
 // the buttons.
 import { beginTyping, isEmbedded } from './input.js';
 
-const SIGNS = { Up: '↑', Down: '↓', Left: '←', Right: '→' };
+const ARROWS = { Up: '↑', Down: '↓', Left: '←', Right: '→' };
 
 // What "more" shows first, by heading and key.  All other keys are folded away below these.
 const GROUPS = {
@@ -11,36 +11,36 @@ const GROUPS = {
   Views: ['y', 'e', 'L'],
 };
 
-const [bar, steady, further, ways, course, full, more, all, intro, start, dismiss] =
-  'bar steady further ways course full more all intro start dismiss'.split(' ')
+const [bar, primary, secondary, links, course, full, more, all, intro, start, dismiss] =
+  'bar primary secondary links course full more all intro start dismiss'.split(' ')
     .map(id => document.getElementById(id));
-const [allWays, list] = all.children;
-const fingers = matchMedia('(pointer: coarse)');
-let shown = { buttons: [], more: [] }, written = '', isDismissed = isEmbedded;
+const [allLinks, list] = all.children;
+const coarsePointer = matchMedia('(pointer: coarse)');
+let shown = { buttons: [], more: [] }, lastState = '', isDismissed = isEmbedded;
 
 function element(tag, ...children) {
-  const made = document.createElement(tag);
-  made.append(...children);
-  return made;
+  const node = document.createElement(tag);
+  node.append(...children);
+  return node;
 }
 
 // A button that is of no use keeps its place, and the focus if it has it.
-function give(button, key, isUseful = key !== '') {
+function bindKey(button, key, isEnabled = key !== '') {
   button.dataset.key = key;
-  button.setAttribute('aria-disabled', !isUseful);
+  button.setAttribute('aria-disabled', !isEnabled);
   return button;
 }
 
-const sign = key => element('kbd', SIGNS[key] ?? key);
-const keyButton = (key, ...words) => give(element('button', sign(key), ...words), key);
+const keyLabel = key => element('kbd', ARROWS[key] ?? key);
+const keyButton = (key, ...words) => bindKey(element('button', keyLabel(key), ...words), key);
 
-function showSteady({ buttons, asked, quiz }) {
-  steady.classList.toggle('quiz', quiz);
-  buttons.forEach(([key, word, isUseful], place) => {
-    const button = steady.children[place] ?? steady.appendChild(element('button'));
-    button.replaceChildren(...key ? [sign(key), word && element('span', word)] : []);
+function showPrimary({ buttons, asked, quiz }) {
+  primary.classList.toggle('quiz', quiz);
+  buttons.forEach(([key, label, isEnabled], place) => {
+    const button = primary.children[place] ?? primary.appendChild(element('button'));
+    button.replaceChildren(...key ? [keyLabel(key), label && element('span', label)] : []);
     button.classList.toggle('asked', place === asked);
-    give(button, key, isUseful);
+    bindKey(button, key, isEnabled);
   });
 }
 
@@ -51,10 +51,10 @@ function otherKeys({ buttons, course, more }) {
 }
 
 // As a terminal's footer: as many as there is space for.  "more" has them, too, for the Tab key.
-function showFurther(frame) {
-  const rows = otherKeys(frame).filter(([, word]) => word);
-  further.replaceChildren(...rows.map(([keys, word]) => element('span', ...keys.map((key, i) => {
-    const button = i + 1 < keys.length ? keyButton(key) : keyButton(key, element('span', word));
+function showSecondary(frame) {
+  const rows = otherKeys(frame).filter(([, label]) => label);
+  secondary.replaceChildren(...rows.map(([keys, label]) => element('span', ...keys.map((key, i) => {
+    const button = i + 1 < keys.length ? keyButton(key) : keyButton(key, element('span', label));
     return Object.assign(button, { tabIndex: -1 });
   }))));
 }
@@ -63,26 +63,26 @@ export function showButtons(frame) {
   const now = JSON.stringify([frame.buttons, frame.more, frame.asked, frame.begun]);
   shown = frame;
   intro.hidden = isDismissed || frame.lesson;
-  if (now === written) return;
-  written = now;
-  showSteady(frame);
-  showFurther(frame);
+  if (now === lastState) return;
+  lastState = now;
+  showPrimary(frame);
+  showSecondary(frame);
   for (const button of [course, start]) {
     button.disabled = false; // before the first frame it has no key to press
-    give(button, frame.course).textContent = `${frame.begun ? 'Continue' : 'Start'} the course`;
+    bindKey(button, frame.course).textContent = `${frame.begun ? 'Continue' : 'Start'} the course`;
   }
 }
 
 // Of several keys in a row a finger needs the arrows and digits.  The others are other names for
 // those, or do what a tap on the screen does.
 function keysOf([keys]) {
-  if (!fingers.matches || keys.length === 1) return keys;
-  return keys.filter(key => key in SIGNS || /^\d$/.test(key));
+  if (!coarsePointer.matches || keys.length === 1) return keys;
+  return keys.filter(key => key in ARROWS || /^\d$/.test(key));
 }
 
 function listRow(row) {
-  const [, word, help] = row, keys = keysOf(row);
-  const words = element('span', word || help, word && help ? element('small', help) : '');
+  const [, label, help] = row, keys = keysOf(row);
+  const words = element('span', label || help, label && help ? element('small', help) : '');
   if (keys.length === 0) return '';
   if (keys.length === 1) return element('li', keyButton(keys[0], words));
   return element('li', ...keys.map(key => keyButton(key)), words);
@@ -90,28 +90,28 @@ function listRow(row) {
 
 // The keys of the view or dialog that is open, then GROUPS, then the rest behind a fold.
 function listParts(rows) {
-  const own = rows.filter(([, , , isOwn]) => isOwn), parts = [element('ul', ...own.map(listRow))];
-  const rest = new Set(rows.filter(row => !own.includes(row)));
+  const local = rows.filter(([, , , isLocal]) => isLocal), parts = [element('ul', ...local.map(listRow))];
+  const rest = new Set(rows.filter(row => !local.includes(row)));
 
   for (const [heading, keys] of Object.entries(GROUPS)) {
-    const group = keys.flatMap(key => [...rest].filter(([[first], word]) => first === key && word));
+    const group = keys.flatMap(key => [...rest].filter(([[first], label]) => first === key && label));
     if (group.length === 0) continue;
-    const buttons = group.map(([[key], word, title]) =>
-      Object.assign(keyButton(key, element('span', word)), { title }));
+    const buttons = group.map(([[key], label, title]) =>
+      Object.assign(keyButton(key, element('span', label)), { title }));
     parts.push(element('h2', heading), element('p', ...buttons));
     for (const row of group) rest.delete(row);
   }
 
-  const fold = element('details', element('summary', 'All other commands'),
+  const details = element('details', element('summary', 'All other commands'),
                        element('ul', ...[...rest].map(listRow)));
-  return rest.size > 0 ? [...parts, fold] : parts;
+  return rest.size > 0 ? [...parts, details] : parts;
 }
 
 // The list stays as it was when it was opened: nothing moves under a finger.
 more.onclick = () => {
   full.href = location.href;
-  allWays.replaceChildren(...[...ways.children].map(way => way.cloneNode(true)));
-  for (const way of allWays.children) way.removeAttribute('id');
+  allLinks.replaceChildren(...[...links.children].map(link => link.cloneNode(true)));
+  for (const link of allLinks.children) link.removeAttribute('id');
   list.replaceChildren(...listParts(otherKeys(shown)));
   all.showModal();
   list.scrollTop = 0;

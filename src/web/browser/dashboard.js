@@ -1,9 +1,9 @@
 // The one dashboard of the page: it begins, is shown, rests while nobody sees it, and keeps files.
 import { listen, showButtons } from './buttons.js';
-import { follow, isAwake, sleep, steer } from './input.js';
+import { trackFrame, isAwake, sleep, connectInput } from './input.js';
 import { start } from './run.js';
 import { fit, paint } from './screen.js';
-import { notice, tellNews } from './told.js';
+import { notice, announceNew } from './announce.js';
 
 const PREFERENCES = Object.entries({
   light: '(prefers-color-scheme: light)',
@@ -12,13 +12,13 @@ const PREFERENCES = Object.entries({
   calm: '(prefers-reduced-motion: reduce)',
   touch: '(pointer: coarse)',
 }).map(([name, query]) => [name, matchMedia(query)]);
-const KEPT = ['.config/ringleader/config', '.local/state/ringleader/done']; // tui/model/config.h and progress.h
-const SEEN_SHARE = 0.3; // of the ring, before it begins
-const ASKED_MS = 5000; // after a key, a file counts as asked for
+const PERSISTENT_FILES = ['.config/ringleader/config', '.local/state/ringleader/done']; // tui/model/config.h and progress.h
+const VISIBLE_RATIO = 0.3; // of the ring, before it begins
+const DOWNLOAD_WINDOW_MS = 5000; // after a key, a file counts as asked for
 const NARROW_COLS = 80;
 
 const screen = document.getElementById('screen');
-let run = null, size, shown = {}, isSeen = false, keyedMs = -Infinity;
+let run = null, size, shown = {}, isVisible = false, lastKeyMs = -Infinity;
 
 // ---- files
 
@@ -31,8 +31,8 @@ function withStorage(use) {
   }
 }
 
-function keptFiles() {
-  const all = KEPT.map(name => [name, withStorage(storage => storage.getItem(name))]);
+function storedFiles() {
+  const all = PERSISTENT_FILES.map(name => [name, withStorage(storage => storage.getItem(name))]);
   return Object.fromEntries(all.filter(([, text]) => text !== null));
 }
 
@@ -43,10 +43,10 @@ function download(name, content) {
 }
 
 function save(name, bytes) {
-  if (KEPT.includes(name)) {
+  if (PERSISTENT_FILES.includes(name)) {
     const text = new TextDecoder().decode(bytes);
     withStorage(storage => storage.setItem(name, text));
-  } else if (!name.startsWith('.') && performance.now() - keyedMs < ASKED_MS) {
+  } else if (!name.startsWith('.') && performance.now() - lastKeyMs < DOWNLOAD_WINDOW_MS) {
     download(name, bytes);
   }
 }
@@ -63,26 +63,26 @@ function resize() {
 function followViewport() {
   const { height, scale } = visualViewport, isZoomed = scale > 1.01;
   document.body.classList.toggle('zoomed', isZoomed);
-  document.body.style.setProperty('--seen', shown.typing && !isZoomed ? `${height}px` : '');
+  document.body.style.setProperty('--visible-height', shown.typing && !isZoomed ? `${height}px` : '');
   if (shown.typing && !isZoomed) scrollTo(0, 0);
 }
 
 const preferred = () => PREFERENCES.filter(([, query]) => query.matches).map(([name]) => name);
-const rests = () => !isSeen || document.hidden;
+const paused = () => !isVisible || document.hidden;
 const prefer = () => run?.prefer(preferred());
-const rest = () => run?.rest(rests());
+const pause = () => run?.pause(paused());
 
 new ResizeObserver(resize).observe(screen);
 addEventListener('resize', resize); // also for another pixel ratio
 visualViewport.addEventListener('resize', followViewport);
 for (const [, query] of PREFERENCES) query.addEventListener('change', prefer);
-document.addEventListener('visibilitychange', rest);
+document.addEventListener('visibilitychange', pause);
 new IntersectionObserver(entries => {
-  const share = entries.at(-1).intersectionRatio;
-  isSeen = share >= SEEN_SHARE || (isSeen && share > 0);
-  if (!isSeen) sleep();
-  rest();
-}, { threshold: [0, SEEN_SHARE] }).observe(screen);
+  const ratio = entries.at(-1).intersectionRatio;
+  isVisible = ratio >= VISIBLE_RATIO || (isVisible && ratio > 0);
+  if (!isVisible) sleep();
+  pause();
+}, { threshold: [0, VISIBLE_RATIO] }).observe(screen);
 
 // ---- the run
 
@@ -91,25 +91,25 @@ function show(frame) {
   shown = frame;
   paint(frame);
   showButtons(frame);
-  follow(frame);
-  tellNews(frame.says, isAwake());
+  trackFrame(frame);
+  announceNew(frame.says, isAwake());
   if (frame.typing !== (before.typing ?? false)) followViewport();
   if (size.cols < NARROW_COLS && frame.wrong !== (before.wrong ?? '')) notice(frame.wrong);
 }
 
 // Begins `ringleader WORDS...` in the place of what is there.  The options are those of start() in
 // run.js.
-export function begin(words, options) {
+export function launch(words, options) {
   run?.stop();
   run = null;
-  keyedMs = -Infinity;
+  lastKeyMs = -Infinity;
   resize();
   run = start(words, {
     ...options,
     ...size,
     preferred: preferred(),
-    rests: rests(),
-    files: keptFiles(),
+    paused: paused(),
+    files: storedFiles(),
     saved: save,
     frame(frame) {
       show(frame);
@@ -120,10 +120,10 @@ export function begin(words, options) {
 
 // name: as in code_names, or a character.
 export function key(name) {
-  keyedMs = performance.now();
+  lastKeyMs = performance.now();
   if (!shown.typing && getSelection().type === 'Range') getSelection().empty(); // its text goes
   run?.key(name);
 }
 
-steer({ key, click: (row, col) => run?.click(row, col) });
+connectInput({ key, click: (row, col) => run?.click(row, col) });
 listen(key);

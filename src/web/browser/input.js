@@ -10,34 +10,34 @@ const WHEEL_PX = 50, WHEEL_ROWS = 3; // for one step of the wheel
 const DRAG_PX = 10;
 const BLANKS = ' '.repeat(16); // in the input, so that there is always something to rub out
 
-const [board, screen, line, veil] =
-  ['board', 'screen', 'line', 'veil'].map(id => document.getElementById(id));
+const [board, screen, line, overlay] =
+  ['board', 'screen', 'line', 'overlay'].map(id => document.getElementById(id));
 export const isEmbedded = self !== top;
 let dashboard, shown = {};
 
 // to: { key(name), click(row, col) }
-export function steer(to) {
+export function connectInput(to) {
   dashboard = to;
 }
 
 // ---- in an article it takes nothing until it is clicked
 
-export const isAwake = () => veil.hidden;
+export const isAwake = () => overlay.hidden;
 
 export function sleep() {
   if (!isEmbedded) return;
-  veil.hidden = false;
+  overlay.hidden = false;
   board.inert = true;
 }
 
 function wake() {
-  veil.hidden = true;
+  overlay.hidden = true;
   board.inert = false;
 }
 
-veil.firstChild.textContent =
+overlay.firstChild.textContent =
   `${matchMedia('(pointer: coarse)').matches ? 'Tap' : 'Click'} to play`;
-veil.onclick = () => {
+overlay.onclick = () => {
   wake();
   screen.focus({ preventScroll: true });
 };
@@ -51,44 +51,44 @@ sleep();
 
 let typed = BLANKS;
 
-const plain = text => text.replace(/[“”„]/g, '"').replace(/[‘’]/g, "'")
+const toAscii = text => text.replace(/[“”„]/g, '"').replace(/[‘’]/g, "'")
   .replace(/[–—]/g, '--').replace(/\s/g, ' ').replace(/[^ -~]/g, '');
 
 function type(text) {
   for (const character of text) dashboard.key(NAMES[character] ?? character);
 }
 
-function forgetTyped() {
+function resetInput() {
   line.value = typed = BLANKS;
 }
 
 // A phone shows its keyboard only if this is called within a tap.
 export function beginTyping() {
   if (document.activeElement === line) return;
-  forgetTyped();
+  resetInput();
   line.focus({ preventScroll: true });
 }
 
 line.oninput = ({ inputType, isComposing }) => {
   // Rubbing out more than there is would close the line, and make keys of what is typed next.
-  const [before, now] = [typed, plain(line.value)]
+  const [before, now] = [typed, toAscii(line.value)]
     .map(text => inputType?.startsWith('delete') ? text : text.replace(BLANKS, ''));
   let same = 0;
   while (same < before.length && before[same] === now[same]) same++;
   for (let i = same; i < before.length; i++) dashboard.key('Backspace');
   type(now.slice(same));
-  typed = plain(line.value);
-  if (!isComposing && !typed.startsWith(BLANKS)) forgetTyped();
+  typed = toAscii(line.value);
+  if (!isComposing && !typed.startsWith(BLANKS)) resetInput();
 };
 
 document.addEventListener('paste', event => {
   if (!shown.typing || !isOurs(event.target)) return;
   event.preventDefault();
-  type(plain(event.clipboardData.getData('text').trim().slice(0, 200)));
-  forgetTyped();
+  type(toAscii(event.clipboardData.getData('text').trim().slice(0, 200)));
+  resetInput();
 });
 
-export function follow(frame) {
+export function trackFrame(frame) {
   if (frame.typing && !shown.typing && isOurs(document.activeElement)) beginTyping();
   if (!frame.typing && shown.typing && document.activeElement === line) screen.focus();
   screen.classList.toggle('scrolls', frame.scrolls);
@@ -103,14 +103,14 @@ function isOurs(target) {
 
 // AltGr comes as Ctrl and Alt, and a Mac's Option as Alt with a sign that is no letter or digit.
 function isShortcut({ key, ctrlKey, altKey, metaKey }) {
-  const isSign = /^[!-~]$/.test(key) && !/\w/.test(key);
-  return metaKey || (altKey ? !isSign : ctrlKey);
+  const isSymbol = /^[!-~]$/.test(key) && !/\w/.test(key);
+  return metaKey || (altKey ? !isSymbol : ctrlKey);
 }
 
 let lastKey = '';
 
 // Nobody is caught in the ring: Shift and Tab leaves it, and so does Tab after Esc.
-function isTheBrowsers({ key, shiftKey, target }) {
+function isForBrowser({ key, shiftKey, target }) {
   if (key === 'Tab' && (shiftKey || lastKey === 'Escape')) return true;
   if (target === line) return key.length === 1 || key === 'Backspace';
   return target.matches('button, a') && ['Tab', 'Enter', ' '].includes(key);
@@ -119,11 +119,11 @@ function isTheBrowsers({ key, shiftKey, target }) {
 addEventListener('keydown', event => {
   const name = NAMES[event.key] ?? (/^[!-~]$/.test(event.key) ? event.key : null);
   if (!name || event.isComposing || !isOurs(event.target) || isShortcut(event)) return;
-  const passes = isTheBrowsers(event);
+  const passes = isForBrowser(event);
   lastKey = event.key;
   if (passes) return;
   event.preventDefault();
-  if (event.target === line) forgetTyped();
+  if (event.target === line) resetInput();
   else if (name === 'Tab') screen.focus();
   dashboard.key(name);
 });

@@ -1,7 +1,7 @@
 // What follows # in a link is a command line of the dashboard.  It is a stranger's, so it may only
 // set up a ring and say what is shown.
-import { begin } from './dashboard.js';
-import { notice } from './told.js';
+import { launch } from './dashboard.js';
+import { notice } from './announce.js';
 
 const FLAGS = 'readonly ascii no-color'.split(' ');
 const WITH_VALUE = `nodes quorum seed break engine names overlap recover max-downtime scenario at
@@ -22,21 +22,21 @@ function decode(text) {
 }
 
 // As a shell splits it.  A quote that is still open at the end is a flaw.
-function split(line, flaws) {
+function split(line, problems) {
   const unquote = (part, single, double, escaped) => {
     const quoted = single ?? double;
-    if (quoted?.length === part.length - 1) flaws.push('it seems to be incomplete');
+    if (quoted?.length === part.length - 1) problems.push('it seems to be incomplete');
     return double?.replace(/\\(["\\])/g, '$1') ?? single ?? escaped;
   };
   const part = /'([^']*)'?|"((?:\\[^]|[^"])*)"?|\\([^])/g;
   const words = line.replaceAll('\0', '').match(RegExp(`(?:${part.source}|\\S)+`, 'g')) ?? [];
-  if (words.length > WORDS_MAX) flaws.push('it has too many words');
+  if (words.length > WORDS_MAX) problems.push('it has too many words');
   return words.slice(0, WORDS_MAX).map(word => word.replace(part, unquote));
 }
 
 // { names: scenarios, options: [[name, value or undefined]], program: `--` and what follows it }
-function read(words, flaws) {
-  const names = [], options = [], left = [];
+function read(words, problems) {
+  const names = [], options = [], ignored = [];
   if (words[0] === 'ringleader') words.shift();
   while (words.length > 0 && words[0] !== '--') {
     // Slides make a dash of two hyphens.
@@ -46,18 +46,18 @@ function read(words, flaws) {
       for (const item of (value ?? words.shift() ?? '').split(',')) {
         const [setting] = item.split('=');
         if (SETTINGS.includes(setting)) options.push([name, item]);
-        else left.push(`--set ${setting}`);
+        else ignored.push(`--set ${setting}`);
       }
     } else if (WITH_VALUE.includes(name)) options.push([name, value ?? words.shift() ?? '']);
     else if (FLAGS.includes(name)) options.push([name]);
     else if (NAME.test(word)) names.push(word);
     else {
-      left.push(name === undefined ? word : `--${name}`);
+      ignored.push(name === undefined ? word : `--${name}`);
       if (name && value === undefined && !words[0]?.startsWith('-')) words.shift();
     }
   }
-  if (left.length > 0) {
-    flaws.push(`${left.join(' ').slice(0, QUOTED_MAX)} is left out, because a link may not ` +
+  if (ignored.length > 0) {
+    problems.push(`${ignored.join(' ').slice(0, QUOTED_MAX)} is ignored out, because a link may not ` +
       'use it, or it is from a newer version');
   }
   return { names, options, program: words };
@@ -66,35 +66,35 @@ function read(words, flaws) {
 // ---- opening one
 
 // What is tried next when the program has refused `link` with `complaint`.  null: nothing is left.
-function lessOf(link, complaint) {
-  const { names, options, program } = link, blamed = /^--([\w-]+)/.exec(complaint)?.[1];
+function reduceLink(link, message) {
+  const { names, options, program } = link, blamed = /^--([\w-]+)/.exec(message)?.[1];
   const others = options.filter(([name]) => name !== blamed);
   if (others.length < options.length) return { ...link, options: others };
-  const known = names.filter(name => !complaint.split(/[\s`:]/).includes(name));
+  const known = names.filter(name => !message.split(/[\s`:]/).includes(name));
   if (known.length < names.length) return { ...link, names: known };
   if (program.length > 0) return { ...link, program: [] };
   if (options.length > 0) return { names, options: [], program: [] };
   return names.length > 0 ? { ...link, names: [] } : null;
 }
 
-function attempt(link, flaws) {
+function attempt(link, problems) {
   const options = link.options.map(option => `--${option.join('=')}`);
-  let printed = '', hasBegun = false;
-  notice(flaws.length > 0 ? `This link is not shown as it was meant: ${flaws.join('; ')}.` : '');
-  begin([...link.names, ...options, ...link.program], {
-    frame: () => hasBegun = true,
-    said: text => printed += text,
-    ended(code, why) {
-      const complaint = printed.replace(/^(.*warning: .*\n|ringleader: )/gm, '').trim();
-      const less = !hasBegun && code !== null && lessOf(link, complaint);
-      if (less) attempt(less, [...new Set([...flaws, complaint.split('\n')[0]])]);
-      else notice(complaint || why || 'ringleader has ended: reload the page.');
+  let output = '', hasStarted = false;
+  notice(problems.length > 0 ? `This link is not shown as it was meant: ${problems.join('; ')}.` : '');
+  launch([...link.names, ...options, ...link.program], {
+    frame: () => hasStarted = true,
+    printed: text => output += text,
+    ended(code, reason) {
+      const message = output.replace(/^(.*warning: .*\n|ringleader: )/gm, '').trim();
+      const reduced = !hasStarted && code !== null && reduceLink(link, message);
+      if (reduced) attempt(reduced, [...new Set([...problems, message.split('\n')[0]])]);
+      else notice(message || reason || 'ringleader has ended: reload the page.');
     },
   });
 }
 
 // Begins the dashboard that `hash` names, or as much of it as can be.
 export function openLink(hash) {
-  const flaws = [];
-  attempt(read(split(decode(hash.slice(1)), flaws), flaws), flaws);
+  const problems = [];
+  attempt(read(split(decode(hash.slice(1)), problems), problems), problems);
 }

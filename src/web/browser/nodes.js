@@ -6,21 +6,21 @@ const json = value => JSON.stringify(value, null, 1).replace(/,\n */g, ', ').rep
 
 // The functions that src/web/web_programs.c calls.
 export function programCalls(memory) {
-  const lives = new Map();
-  let count = 0, lines, answer;
+  const nodes = new Map();
+  let count = 0, lines, reply;
   const send = (dest, body) => lines.push(`${json({ dest, body })}\n`);
   return {
     program_start() {
-      lives.set(++count, raftNode(send));
+      nodes.set(++count, raftNode(send));
       return count;
     },
     program_tell(number, at, length) {
       lines = [];
-      lives.get(number)(JSON.parse(memory.text(at, length)));
-      answer = new TextEncoder().encode(lines.join(''));
-      return answer.length;
+      nodes.get(number)(JSON.parse(memory.text(at, length)));
+      reply = new TextEncoder().encode(lines.join(''));
+      return reply.length;
     },
-    program_hear: (out, bytes) => memory.bytes(out, bytes).set(answer),
-    program_end: number => lives.delete(number),
+    program_hear: (out, bytes) => memory.bytes(out, bytes).set(reply),
+    program_end: number => nodes.delete(number),
   };
 }

@@ -14,16 +14,16 @@ export function raftNode(send) {
   }
 
   return ({ src: sender, body, seed }) => {
-    const kind = body.type, patience = { wake_in_ms: 150 + seed % 150 };
+    const kind = body.type, timeout = { wake_in_ms: 150 + seed % 150 };
     let timer = {}; // empty: the running timer is left as it is
-    let say = null, to = [];
+    let outgoing = null, to = [];
 
     if (kind === 'init') {
       [name, nodes] = [body.node_id, body.node_ids];
       others = nodes.filter(node => node !== name);
       become('follower', null);
       [term, vote] = body.stored ?? [0, null];
-      timer = patience;
+      timer = timeout;
       send(sender, { type: 'init_ok', in_reply_to: body.msg_id });
     }
     const stored = { term, vote };
@@ -38,28 +38,28 @@ export function raftNode(send) {
       become('candidate', null);
       votes.add(name);
       [term, vote] = [term + 1, name];
-      [timer, say, to] = [patience, 'ask', others];
+      [timer, outgoing, to] = [timeout, 'ask', others];
     } else if (kind === 'ask' && isCurrent && (vote === null || vote === sender)) {
       vote = sender;
-      [timer, say, to] = [patience, 'vote', [sender]];
+      [timer, outgoing, to] = [timeout, 'vote', [sender]];
     } else if (kind === 'vote' && isCurrent && role === 'candidate') {
       votes.add(sender);
     } else if (kind === 'beat' && isCurrent) {
       become('follower', sender);
-      timer = patience;
+      timer = timeout;
     } else if (kind === 'resign' && role === 'leader') {
       become('follower', null);
-      [timer, say, to] = [patience, 'stand', [others[seed % others.length]]];
+      [timer, outgoing, to] = [timeout, 'stand', [others[seed % others.length]]];
     }
 
     if (votes.size > nodes.length / 2 || (kind === 'wake' && role === 'leader')) {
       become('leader', name);
-      [timer, say, to] = [BEAT, 'beat', others];
+      [timer, outgoing, to] = [BEAT, 'beat', others];
     }
 
     if (term !== stored.term || vote !== stored.vote)
       send('ringleader', { type: 'store', value: [term, vote] });
-    for (const node of to) send(node, { type: say, term });
+    for (const node of to) send(node, { type: outgoing, term });
     send('ringleader', { type: 'state', role, term, leader, ...timer });
   };
 }

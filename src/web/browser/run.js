@@ -24,27 +24,27 @@ const prepared = prepare();
 //   saved(name, bytes)
 //   ended(code, why)  its exit code; or null, and why it broke down.  Not after stop().
 export function start(words, {
-  rows = 24, cols = 80, preferred = [], rests = false, files = {}, ...hear
+  rows = 24, cols = 80, preferred = [], paused = false, files = {}, ...handlers
 }) {
-  const options = { rows, cols, preferred, rests, files };
+  const options = { rows, cols, preferred, paused, files };
   let stopped = false, worker = null;
   const stop = () => {
     stopped = true;
     worker?.terminate();
   };
-  const end = (code, why) => {
+  const end = (code, reason) => {
     if (stopped) return;
     stop();
-    hear.ended?.(code, why);
+    handlers.ended?.(code, reason);
   };
-  const tell = (...order) => prepared.then(() => worker?.postMessage(order), () => {});
-  const onMessage = ({ data: [news, ...rest] }) => {
+  const post = (...command) => prepared.then(() => worker?.postMessage(command), () => {});
+  const onMessage = ({ data: [event, ...rest] }) => {
     if (stopped) return;
-    if (news === 'frame') {
-      hear.frame?.(JSON.parse(rest[0]));
-      tell('shown');
-    } else if (news === 'ended') end(...rest);
-    else hear[news]?.(...rest);
+    if (event === 'frame') {
+      handlers.frame?.(JSON.parse(rest[0]));
+      post('shown');
+    } else if (event === 'ended') end(...rest);
+    else handlers[event]?.(...rest);
   };
   prepared.then(({ module, workerUrl }) => {
     if (stopped) return;
@@ -54,11 +54,11 @@ export function start(words, {
     worker.postMessage(['start', module, words, options]);
   }).catch(error => end(null, String(error)));
   return {
-    key: name => tell('key', name), // one of code_names, a character, or ^L
-    click: (row, col) => tell('key', 'Click', row, col),
-    size: (rows, cols) => tell('size', rows, cols),
-    prefer: names => tell('prefer', names), // see page_prefers()
-    rest: rests => tell('rest', rests), // its clock stands, and it does nothing
+    key: name => post('key', name), // one of code_names, a character, or ^L
+    click: (row, col) => post('key', 'Click', row, col),
+    size: (rows, cols) => post('size', rows, cols),
+    prefer: names => post('prefer', names), // see page_prefers()
+    pause: paused => post('pause', paused), // its clock stands, and it does nothing
     stop,
   };
 }

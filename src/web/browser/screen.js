@@ -7,19 +7,19 @@ const STROKE_WIDTH = 9, STROKE_HEIGHT = 19; // the cell of tui/draw/picture.c
 const DIM_ALPHA = 0.7;
 const WIDTH_EM = 0.59, HEIGHT_EM = 1.22; // of a cell
 // Columns and rows: for all of the main page, and for a ring at all.
-const WHOLE = [120, 31], LEAST = [46, 24];
-const USUAL_REM = 15 / 16, LEAST_PX = 11.2;
+const FULL_SIZE = [120, 31], MIN_SIZE = [46, 24];
+const DEFAULT_REM = 15 / 16, MIN_PX = 11.2;
 
 const screen = document.getElementById('screen');
 const rows = screen.querySelector('div'), canvas = screen.querySelector('canvas');
-const pen = canvas.getContext('2d');
+const context = canvas.getContext('2d');
 const sheet = document.head.appendChild(document.createElement('style'));
 const forced = matchMedia('(forced-colors: active)');
 
 let cell = { width: 1, height: 1 }; // in the device's pixels
 let fontPx = 0, fitted = {};
 let looks = [], inks = [], strokes = {}, keyLook = 0;
-let stamps = new Map(); // canvases of one cell, by character and look
+let glyphs = new Map(); // canvases of one cell, by character and look
 let last = []; // the lines of the last frame
 
 // A frame can be forged (run.js): nothing but a colour gets into the style sheet.
@@ -28,12 +28,12 @@ const hex = number => '#' + (number & 0xffffff).toString(16).padStart(6, '0');
 // Large where there is space, else as usual, and smaller only for the sake of the ring.
 function fontFor(width, height) {
   const fitting = ([cols, rows]) => Math.min(width / cols / WIDTH_EM, height / rows / HEIGHT_EM);
-  const usual = USUAL_REM * parseFloat(getComputedStyle(document.documentElement).fontSize);
-  return Math.max(fitting(WHOLE), Math.min(usual, fitting(LEAST)));
+  const defaultPx = DEFAULT_REM * parseFloat(getComputedStyle(document.documentElement).fontSize);
+  return Math.max(fitting(FULL_SIZE), Math.min(defaultPx, fitting(MIN_SIZE)));
 }
 
 // Letters are spaced to the cell, whatever the font.
-function space(widthPx) {
+function setLetterSpacing(widthPx) {
   const probe = document.createElement('span');
   probe.textContent = 'x'.repeat(100);
   screen.style.letterSpacing = 0;
@@ -50,7 +50,7 @@ export function fit({ keepsFont }) {
   if (available === fitted.available) return fitted.size;
   if (!keepsFont || !fontPx) fontPx = fontFor(width, height);
   const pixels = em =>
-    Math.max(Math.floor(fontPx * em * ratio + 0.001), Math.round(LEAST_PX * em * ratio));
+    Math.max(Math.floor(fontPx * em * ratio + 0.001), Math.round(MIN_PX * em * ratio));
   cell = { width: pixels(WIDTH_EM), height: pixels(HEIGHT_EM) };
   const cols = Math.floor(width * ratio / cell.width + 0.001);
   const size = { cols, rows: Math.floor(height * ratio / cell.height + 0.001) };
@@ -58,7 +58,7 @@ export function fit({ keepsFont }) {
   screen.style.setProperty('--col', `${cell.width / ratio}px`);
   screen.style.setProperty('--row', `${cell.height / ratio}px`);
   screen.style.setProperty('--left', `${(width * ratio - cols * cell.width >> 1) / ratio}px`);
-  space(cell.width / ratio);
+  setLetterSpacing(cell.width / ratio);
   canvas.width = cols * cell.width;
   canvas.height = size.rows * cell.height;
   canvas.style.width = `${canvas.width / ratio}px`;
@@ -77,14 +77,14 @@ export function cellAt({ clientX, clientY }) {
 
 // ---- colours
 
-function ruleOf([ink, paper, how], look) {
+function ruleOf([ink, paper, attributes], look) {
   let [fore, back] = forced.matches ? ['CanvasText', 'Canvas'] : [hex(ink), hex(paper)];
-  const filled = how & REVERSE || paper !== looks[0][1];
-  if (how & REVERSE) [fore, back] = [back, fore];
+  const filled = attributes & REVERSE || paper !== looks[0][1];
+  if (attributes & REVERSE) [fore, back] = [back, fore];
   inks[look] = fore;
   return `#screen .l${look}{color:${fore};${filled ? `background:${back};` : ''}`
-    + (how & BOLD ? 'font-weight:bold;' : '') + (how & DIM ? `opacity:${DIM_ALPHA};` : '')
-    + (how & UNDERLINE ? 'text-decoration:underline}' : '}');
+    + (attributes & BOLD ? 'font-weight:bold;' : '') + (attributes & DIM ? `opacity:${DIM_ALPHA};` : '')
+    + (attributes & UNDERLINE ? 'text-decoration:underline}' : '}');
 }
 
 function colour() {
@@ -99,10 +99,10 @@ forced.addEventListener('change', colour);
 // ---- lines
 
 // A line that cannot be in the very middle is drawn for a cell that is a pixel larger, and cut.
-function stampOf(character, look) {
+function renderGlyph(character, look) {
   const [weight, path] = strokes[character], { width, height } = cell;
-  const stamp = Object.assign(document.createElement('canvas'), cell);
-  const ink = stamp.getContext('2d'), scaled = new Path2D();
+  const glyph = Object.assign(document.createElement('canvas'), cell);
+  const ink = glyph.getContext('2d'), scaled = new Path2D();
   const thin = Math.max(1, Math.round(width / 10));
   ink.lineWidth = weight === STROKE_WIDTH ? width : thin * weight;
   const even = length => length + (length + ink.lineWidth) % 2;
@@ -111,8 +111,8 @@ function stampOf(character, look) {
   ink.strokeStyle = inks[look];
   ink.globalAlpha = looks[look][2] & DIM ? DIM_ALPHA : 1;
   ink.stroke(scaled);
-  stamps.set(character + look, stamp);
-  return stamp;
+  glyphs.set(character + look, glyph);
+  return glyph;
 }
 
 // Foreign text comes with its width; in all other text each character takes one column.
@@ -122,19 +122,19 @@ const isLine = ([text, , , columns]) => columns === undefined && text[0] in stro
 
 function strokeRow(pieces, row) {
   let col = 0;
-  pen.clearRect(0, row * cell.height, canvas.width, cell.height);
+  context.clearRect(0, row * cell.height, canvas.width, cell.height);
   for (const piece of pieces) {
     const [text, look] = piece, end = col + columnsOf(piece);
     for (; isLine(piece) && col < end; col++) {
-      const stamp = stamps.get(text[0] + look) ?? stampOf(text[0], look);
-      pen.drawImage(stamp, col * cell.width, row * cell.height);
+      const glyph = glyphs.get(text[0] + look) ?? renderGlyph(text[0], look);
+      context.drawImage(glyph, col * cell.width, row * cell.height);
     }
     col = end;
   }
 }
 
 function redraw() {
-  stamps = new Map();
+  glyphs = new Map();
   last.forEach(strokeRow);
 }
 
@@ -186,5 +186,5 @@ export function paint(frame) {
   });
   while (rows.children.length > frame.lines.length) rows.lastChild.remove();
   last = frame.lines;
-  pen.clearRect(0, last.length * cell.height, canvas.width, canvas.height);
+  context.clearRect(0, last.length * cell.height, canvas.width, canvas.height);
 }

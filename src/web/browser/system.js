@@ -60,13 +60,13 @@ function append(file, bytes) {
 }
 
 // One folder, in which a slash is a letter like any other.
-function fileCalls({ files: given = {}, said, saved }, memory) {
-  const files = new Map(Object.entries(given).map(([name, content]) =>
+function fileCalls({ files: initial = {}, printed, saved }, memory) {
+  const files = new Map(Object.entries(initial).map(([name, content]) =>
     [name, newFile(encoder.encode(content))]));
-  const terminal = () => ({ kind: KIND.terminal, speech: new TextDecoder() });
+  const terminal = () => ({ kind: KIND.terminal, decoder: new TextDecoder() });
   const open = [terminal(), terminal(), terminal(), { kind: KIND.folder }];
   const nameAt = (at, length) => memory.text(at, length).replace(/^(\.?\/)+|^\.$/, '');
-  const tell = name => saved?.(name, files.get(name).bytes.slice(0, files.get(name).length));
+  const notifySaved = name => saved?.(name, files.get(name).bytes.slice(0, files.get(name).length));
   const stat = (at, kind, length = 0) => {
     memory.bytes(at, 64).fill(0)[16] = kind;
     return memory.put(at + 32, BigInt(length));
@@ -108,7 +108,7 @@ function fileCalls({ files: given = {}, said, saved }, memory) {
       const from = nameAt(at, length), to = nameAt(toAt, toLength);
       if (!files.has(from)) return ERRNO.noent;
       files.set(to, files.get(from)).delete(from);
-      tell(to);
+      notifySaved(to);
       return 0;
     },
     path_unlink_file: (fd, at, length) => files.delete(nameAt(at, length)) ? 0 : ERRNO.noent,
@@ -124,7 +124,7 @@ function fileCalls({ files: given = {}, said, saved }, memory) {
     }),
     fd_write: inParts((handle, bytes, fd) => {
       if (handle.file) append(handle.file, bytes);
-      else if (bytes.length > 0) said?.(handle.speech.decode(bytes, { stream: true }), fd);
+      else if (bytes.length > 0) printed?.(handle.decoder.decode(bytes, { stream: true }), fd);
       return bytes.length;
     }),
     fd_seek: withOpen((handle, offset, whence, out) => {
@@ -134,7 +134,7 @@ function fileCalls({ files: given = {}, said, saved }, memory) {
     }),
     fd_close: withOpen((handle, fd) => {
       open[fd] = null;
-      if (handle.writes && files.has(handle.name)) tell(handle.name);
+      if (handle.writes && files.has(handle.name)) notifySaved(handle.name);
       return 0;
     }),
   };

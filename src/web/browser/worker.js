@@ -5,41 +5,41 @@ import { main } from './system.js';
 const send = postMessage.bind(self);
 const keys = [];
 let size, preferred, isShown = true, wake = () => {};
-let restedMs = 0, restsSinceMs = null; // the program's clock leaves this out
+let pausedMs = 0, pausedAtMs = null; // the program's clock leaves this out
 
-const orders = {
+const commands = {
   key(name, row, col) {
     keys.push({ name, row, col });
     wake();
   },
   size(rows, cols) {
     size = { rows, cols };
-    orders.key('Resize');
+    commands.key('Resize');
   },
   prefer(names) {
     preferred = names;
-    orders.key('Resize'); // for another frame
+    commands.key('Resize'); // for another frame
   },
   shown() {
     isShown = true;
   },
-  rest(rests) {
-    if (rests) restsSinceMs ??= performance.now();
-    else if (restsSinceMs !== null) {
-      restedMs += performance.now() - restsSinceMs;
-      restsSinceMs = null;
+  pause(paused) {
+    if (paused) pausedAtMs ??= performance.now();
+    else if (pausedAtMs !== null) {
+      pausedMs += performance.now() - pausedAtMs;
+      pausedAtMs = null;
       wake();
     }
   },
-  async start(module, words, { rows, cols, files, ...first }) {
+  async start(module, words, { rows, cols, files, ...initial }) {
     size = { rows, cols };
-    preferred = first.preferred;
-    orders.rest(first.rests);
+    preferred = initial.preferred;
+    commands.pause(initial.paused);
     const options = {
       files,
-      said: (text, fd) => send(['said', text, fd]),
+      printed: (text, fd) => send(['printed', text, fd]),
       saved: (name, bytes) => send(['saved', name, bytes]),
-      nowMs: () => (restsSinceMs ?? performance.now()) - restedMs,
+      nowMs: () => (pausedAtMs ?? performance.now()) - pausedMs,
       page: memory => ({
         ...displayCalls(memory),
         ...programCalls(memory),
@@ -56,7 +56,7 @@ const orders = {
 // At rest only a key wakes it.
 function wait(ms) {
   return new Promise(resolve => {
-    const dueMs = keys.length > 0 ? 0 : restsSinceMs !== null ? -1 : ms;
+    const dueMs = keys.length > 0 ? 0 : pausedAtMs !== null ? -1 : ms;
     const timer = dueMs < 0 ? 0 : setTimeout(resolve, dueMs);
     wake = () => {
       clearTimeout(timer);
@@ -86,4 +86,4 @@ function displayCalls(memory) {
   };
 }
 
-onmessage = ({ data: [order, ...rest] }) => orders[order](...rest);
+onmessage = ({ data: [command, ...rest] }) => commands[command](...rest);

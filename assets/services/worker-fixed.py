@@ -2,7 +2,7 @@
 # the lock lasts. If either fails, it ends with an exception, and its supervisor starts it again.
 #
 #     sudo apt install redis-server python3-redis
-#     ringleader survey --store redis --lease 5s --works 'processing batch' -- python3 worker-mended.py
+#     ringleader survey --store redis --lease 5s --works 'processing batch' -- python3 worker-fixed.py
 import itertools, time
 import redis
 
