@@ -72,7 +72,7 @@ def _non_empty(settings: Mapping[str, object]) -> dict[str, str]:
 def _ambiguous_files_error(files: Sequence[ConfigFile], problem: str) -> UsageError:
     pairs = zip(LETTERS, files, strict=False)
     form = " ".join(f"--config {quote(f'{letter}:{file.path}')}" for letter, file in pairs)
-    return UsageError(f"{len(files)} files {problem}. Give each its node: {form}")
+    return UsageError(f"{len(files)} files {problem}. Specify a node for each: {form}")
 
 
 def _match_members(
@@ -318,7 +318,7 @@ class Assignment:
         if len(files) > len(LETTERS):
             raise UsageError(f"the files are for {len(files)} nodes, and {len(LETTERS)} can run")
         if not any(all(name in item for _, item in named) for name in differing):
-            raise _ambiguous_files_error(files, "name their nodes in different ways")
+            raise _ambiguous_files_error(files, "identify their nodes by different settings")
 
         default_names = [(LETTERS[i], str(i + 1), *NODES[i : i + 1]) for i in range(len(files))]
         nodes = (
@@ -344,7 +344,7 @@ class Assignment:
 
         if not kind.is_layered and len(layers) > 1:
             raise _ambiguous_files_error(
-                unscoped, f"are each a {kind.name}, of which a node has only one"
+                unscoped, f"are each a {kind.name}, but a node can have only one"
             )
         if not kind.is_layered and len(scoped) > 1:
             raise scoped[1].error(f"{LETTERS[node]} already has a {kind.name}: {scoped[0].name}")

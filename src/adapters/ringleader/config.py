@@ -121,7 +121,7 @@ class ConfigFile:
     def reject_template(self) -> None:
         if placeholder := _PLACEHOLDER.search(self.text):
             line = self.text.count("\n", 0, placeholder.start()) + 1
-            raise self.error("this is a template; give the file that is made from it", line)
+            raise self.error("this is a template; give the file that is generated from it", line)
 
     def lines(self, comments: str = "#") -> Iterator[tuple[int, str]]:
         """Yields the number and stripped text of each line, except comments and empty lines."""

@@ -520,9 +520,7 @@ class HaproxyConfig:
             port = configured if configured == target.sentinel_port else target.check_port
 
         if not port:
-            problem = (
-                f"it checks port {configured}, but the test runs nothing beside the server there"
-            )
+            problem = f"it checks port {configured}, but nothing listens on that port in the test"
             raise self.file.error(problem, line.number)
         if port != configured:
             self.file.mark_replaced(f"check port {configured}", Reason.ADDRESS)
@@ -551,7 +549,7 @@ class HaproxyConfig:
             keys = dict(zip(hosts, keys, strict=True)) if len(hosts) == len(keys) else {}
         if host not in keys:
             raise self.file.error(
-                "the check expects an address that is no one server's", line.number
+                "the check expects an address that does not identify one server", line.number
             )
 
         self.file.mark_replaced(line.name, Reason.ADDRESS)

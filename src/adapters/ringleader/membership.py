@@ -26,7 +26,7 @@ def register_as(role: str) -> None:
         write_lines(path, [role])
 
     if not registered_as("member"):
-        raise UsageError("no member is left to begin the cluster: give the option to one node only")
+        raise UsageError("no member is left to start the cluster: give the option to one node only")
     wait_until(lambda: not SPARE)
 
 
@@ -42,7 +42,7 @@ def is_spare(node: str) -> bool:
 
 def require_spare() -> None:
     if not SPARE:
-        raise Refused(f"{NODE} is no spare: that needs the option {NODE}:spare=yes, or `leave`")
+        raise Refused(f"{NODE} is not a spare: that needs the option {NODE}:spare=yes, or `leave`")
 
 
 def activate_spare() -> None:

@@ -136,8 +136,10 @@ class System(ABC):
     stores_data = True
 
     programs = Option("", "a folder with another release's programs; or several, as in PATH")
-    upgrade_to = Option("", "likewise, the release for `upgrade` and the survey's rows for that")
-    run_commands = Option(False, "keeps the commands in the files of --config")
+    upgrade_to = Option(
+        "", "like `programs`, for the action `upgrade` and the survey's upgrade rows"
+    )
+    run_commands = Option(False, "allows the commands in the --config files to run")
 
     def __init__(self, words: Sequence[str] = ()) -> None:
         """Parses the arguments after the system's name. Arguments that are not declared options are
@@ -145,7 +147,9 @@ class System(ABC):
         arguments = parse_words(words)
         for name, value in arguments.items():
             if find_secrets(name, value):
-                raise UsageError(f"{name} would stand in each report: give it in a file, --config")
+                raise UsageError(
+                    f"{name} would appear in every report: put it in a file and use --config"
+                )
 
         self.overrides = {name: str(value) for name, value in self.settings.items()} | arguments
         self.option_values: dict[str, Any] = {
@@ -172,7 +176,7 @@ class System(ABC):
         if not self.proxy:
             raise files[0].error(
                 f"this is a {haproxy.NAME}, but {self.title} cannot have a proxy node. Run HAProxy "
-                "as an --app beside your application (ringleader help proxies)"
+                "as an --app alongside your application (ringleader help proxies)"
             )
         return UserProxy(files, self.proxy, self.ports, self.config.names_of)
 

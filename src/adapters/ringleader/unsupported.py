@@ -73,7 +73,7 @@ def reject_pooler(file: ConfigFile) -> None:
         if re.search(pattern, file.text, re.MULTILINE):
             raise file.error(
                 f"this looks like a file of {title}, and a proxy node runs only HAProxy. Run "
-                f"{title} as an --app beside your application (ringleader help proxies)"
+                f"{title} as an --app alongside your application (ringleader help proxies)"
             )
 
 

@@ -18,7 +18,7 @@ from {module} import {name}
 
 
 class My{name}({name}):
-    """Any attribute or method of {name} can be replaced here."""
+    """Any attribute or method of {name} can be overridden here."""
 
     title = "My {title}"
 

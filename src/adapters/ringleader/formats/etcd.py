@@ -84,7 +84,7 @@ def _variables(file: ConfigFile) -> dict[str, str]:
             variables[name] = " ".join(shlex.split(right, comments=True))
         except ValueError:
             if name.startswith("ETCD_") or name in _FLAG_VARIABLES:
-                raise file.error(f"the value of {name} lacks a closing quote") from None
+                raise file.error(f"the value of {name} is missing a closing quote") from None
             variables[name] = right
     return variables
 

@@ -123,7 +123,7 @@ def _parse(file: ConfigFile, host: str) -> Entry:
         )
         if line.startswith(("~", "$")):
             raise file.error(
-                "of macros, only $NAME=VALUE is understood; write this one out", number
+                "only $NAME=VALUE macros are supported; expand this one by hand", number
             )
 
         entry = None
@@ -240,7 +240,7 @@ def _adapt_file(
     if len({*names}) < len(names) and any(file.parts.values()):
         raise file.error(
             "a file that its `include` matches repeats a vrrp_instance. If that is the file of "
-            "another node, give each its node, as in --config A:FILE --config B:FILE"
+            "another node, specify a node for each, as in --config A:FILE --config B:FILE"
         )
 
     if not all(file.parts.values()):

@@ -55,7 +55,7 @@ def filter_settings(file: ConfigFile) -> Tree:
     """Returns the accepted settings by dotted name."""
     settings = _settings(file)
     if unknown := [name for name in settings if "." not in name]:
-        raise file.error(f"{unknown[0]} is no section of a mongod.conf")
+        raise file.error(f"{unknown[0]} is not a section of mongod.conf")
     if "sharding.configDB" in settings:
         raise file.error("this is a file of mongos; give that of a member of a replica set")
 

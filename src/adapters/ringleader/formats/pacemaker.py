@@ -89,7 +89,7 @@ def _schema(file: ConfigFile, original: str) -> str:
 
     newest = max(known, key=lambda name: [int(part) for part in re.findall(r"\d+", name)])
     if original:
-        raise file.error(f"this Pacemaker lacks the schema in validate-with; its last is {newest}")
+        raise file.error(f"the schema in validate-with is not installed; the newest is {newest}")
     return newest
 
 
@@ -98,7 +98,7 @@ class Cib:
 
     def __init__(self, file: ConfigFile) -> None:
         if "<!ENTITY" in file.text:
-            raise file.error("a CIB defines no entities")
+            raise file.error("a CIB must not define XML entities")
         try:
             root = ElementTree.fromstring(file.text.lstrip().encode(errors="replace"))
         except (ElementTree.ParseError, LookupError, ValueError) as error:
@@ -106,7 +106,7 @@ class Cib:
 
         configuration = next(root.iter("configuration"), None)
         if configuration is None or configuration.find("resources") is None:
-            raise file.error("this is no whole CIB; export one with `cibadmin -Q > cib.xml`")
+            raise file.error("this is not a complete CIB; export one with `cibadmin -Q > cib.xml`")
 
         self._file = file
         self._schema = _schema(file, root.get("validate-with", ""))
@@ -200,7 +200,9 @@ class Cib:
             try:
                 pattern = re.compile(level.attrib["target-pattern"])
             except re.error:
-                raise self._file.error("a target-pattern is no regular expression") from None
+                raise self._file.error(
+                    "a target-pattern is not a valid regular expression"
+                ) from None
             targets = (node for name, node in self._node_names.items() if pattern.search(name))
             level.set("target-pattern", f"^({'|'.join(targets)})$")
 

@@ -51,7 +51,7 @@ def with_parsed_conninfo(file: ConfigFile, settings: Mapping[str, str]) -> Tree:
     try:
         return {**settings, "conninfo": psycopg2.extensions.parse_dsn(settings["conninfo"])}
     except (psycopg2.Error, UnicodeError):
-        raise file.error("conninfo is no connection string") from None
+        raise file.error("conninfo is not a valid connection string") from None
 
 
 def _filter(file: ConfigFile, settings: Tree) -> Tree:
@@ -61,7 +61,7 @@ def _filter(file: ConfigFile, settings: Tree) -> Tree:
 def filter_settings(layers: Sequence[ConfigFile]) -> Tree:
     """Returns the accepted settings of one node's files."""
     if not any("node_id" in settings_in(file) for file in layers):
-        problem = "it has no node_id, so repmgr 4 and later refuse it; is it for repmgr 3?"
+        problem = "it has no node_id, so repmgr 4 and later reject it; is it for repmgr 3?"
         raise layers[0].error(problem)
     return {
         name: value

@@ -9,7 +9,7 @@ from ringleader.virtual_ip_service import ADDRESS, PORT
 
 APP_BLOCKED = (
     "A connection does not move with the address. Set timeouts for connecting and for each "
-    "answer, and connect again after each failure."
+    "response, and connect again after each failure."
 )
 APP_OLD_PRIMARY = "Connect to the address in VIP, not to a node."
 

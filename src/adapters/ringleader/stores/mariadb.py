@@ -54,9 +54,9 @@ def create_databases_on_demand(general_log: int) -> None:
 class Mariadb(MysqlBase):
     """One MariaDB server with InnoDB, as the store of a service.
 
-    It accepts any user name and password. A database that does not exist is created as soon as
-    somebody has named it when connecting: that attempt fails, and a later one succeeds. What
-    init=FILE creates is in each such database, too.
+    It accepts any user name and password. A database that does not exist is created when a client
+    first connects to it: that attempt fails, and a later one succeeds. What init=FILE creates is in
+    each such database, too.
 
         ringleader --store 'mariadb init=schema.sql wait_timeout=5' --works 'job done' -- ./service
 

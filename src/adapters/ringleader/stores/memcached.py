@@ -49,7 +49,7 @@ class Memcached(System):
     has_short_timeouts = False
     ports = {PORT: "memcached"}
     server_pattern = f"memcached --port={PORT}"
-    advice = Advice(lost_on_restart="Memcached keeps nothing on a disk")
+    advice = Advice(lost_on_restart="Memcached stores nothing on disk")
 
     def __init__(self, words: Sequence[str] = ()) -> None:
         super().__init__(words)

@@ -43,8 +43,8 @@ def filter_without_standbys(file: ConfigFile, settings: Tree) -> Tree:
 
 class Postgres(PostgresBase):
     """One PostgreSQL server, which accepts any password. A role or a database that does not exist
-    is created as soon as somebody has asked for it: that attempt fails, and a later one succeeds.
-    Every such role is a superuser. What `init` creates is in each database.
+    is created when a client first asks for it: that attempt fails, and a later one succeeds. Every
+    such role is a superuser. What `init` creates is in each database.
 
     Several files of --config are layered. `programs` needs all of PostgreSQL's programs. The
     command line takes any setting of postgresql.conf:

@@ -119,7 +119,7 @@ def voters_among(members: Mapping[str, Tree]) -> list[str]:
 
 def change_member(verb: str, node: str) -> None:
     if not (member := members().get(node)):
-        raise Refused(f"{node} is no member")
+        raise Refused(f"{node} is not a member")
     hosts = PEERS if node == NODE else [NODE]
     change_members(
         lambda host: gateway_request(host, f"cluster/member/{verb}", ID=member["id"]), hosts
@@ -152,15 +152,15 @@ class Etcd(System):
     """Each node runs an etcd, which reserves 128 MB of disk for its log. Its default timeouts are
     already short. Role, term and leader are those of Raft itself.
 
-    Each of our clients puts and gets keys through the node that it runs on. The one outside stays
-    with a node until a request fails.
+    Each of our clients puts and gets keys through its local node. The external client uses one node
+    until a request fails.
 
         ringleader survey etcd --config /etc/default/etcd
         ringleader -- etcd --pre-vote=false --election-timeout=2000
 
     --config takes etcd's YAML, or files of ETCD_* variables, which are layered in order.
-    `initial-cluster` decides the number of nodes, and files with different names go to their places
-    in that list. The command line takes any flag of etcd. A folder of `programs` needs `etcd`.
+    `initial-cluster` decides the number of nodes, and each file goes to the member that it names.
+    The command line takes any flag of etcd. A folder of `programs` needs `etcd`.
 
     Roles: leader, follower, candidate, learner, leaderless (a follower or learner that knows no
     leader), exited (as after a `wipe` or `remove`), and spare.

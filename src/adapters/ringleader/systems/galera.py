@@ -115,11 +115,11 @@ def restart_as_new_cluster() -> None:
 
 class Galera(MysqlCluster):
     """Every member of the Primary component takes writes, and counts as a leader. As under Debian's
-    unit, a server is started again only if a signal has ended it. An arbiter runs garbd. A proxy
-    runs HAProxy, which uses a member that is Synced, as with clustercheck.
+    unit, a server is restarted only if a signal has killed it. An arbiter runs garbd. A proxy runs
+    HAProxy, which uses a member that is Synced, as with clustercheck.
 
-    Each of our clients uses the server beside it. The one outside stays with a server until a
-    request fails, and gives each 1 s to accept the connection.
+    Each of our clients uses its local server. The external client uses one server until a request
+    fails, and gives each 1 s to accept the connection.
 
         ringleader survey galera --config 50-server.cnf --config 60-galera.cnf
         ringleader -- galera evs.suspect_timeout=PT10S A:pc.weight=2 --wsrep-sync-wait=1
@@ -129,14 +129,14 @@ class Galera(MysqlCluster):
     line takes any setting of my.cnf, and those with a dot go into wsrep_provider_options.
     gcache.size is 16M unless it is given there.
 
-    `programs` takes mariadbd, garbd or both, and libgalera_smm.so from the `lib` beside them.
+    `programs` takes mariadbd, garbd or both, and libgalera_smm.so from the `lib` next to them.
     `upgrade-to` takes a release of the same series of MariaDB.
 
     Roles:
         leader        is in the Primary component, and ready
-        syncing       receives the data that it lacks
+        syncing       is receiving a state transfer
         non-primary   is in a component without a majority
-        disconnected  is in none
+        disconnected  is in no component
     """
 
     title = "MariaDB Galera"
@@ -352,7 +352,7 @@ class Galera(MysqlCluster):
     def bootstrap(self) -> str:
         """Sets pc.bootstrap, or does what galera_new_cluster does if the server is not up."""
         if KIND == "arbiter":
-            raise Refused(f"{NODE} is an arbiter, and has no data to begin with")
+            raise Refused(f"{NODE} is an arbiter, and has no data to bootstrap from")
 
         if status := attempt(status_of, NODE):
             if status["wsrep_cluster_status"] == "Primary":

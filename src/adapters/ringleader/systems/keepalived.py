@@ -116,25 +116,26 @@ class Keepalived(VirtualIpSystem):
     """keepalived moves an address to the live node with the highest priority, at first A. There is
     no quorum, so each side of a partition gets a leader. There is no switchover.
 
-    Nothing is stored. A small service on the address stands for HAProxy or the like, and answers
-    with the name of its node. It is what `stop-server` and `crash-server` end. If keepalived alone
-    is killed, the address and the service stay. Without a file, a track_script checks the service.
+    Nothing is stored. A small service on the address stands in for HAProxy, and replies with the
+    name of its node. `stop-server` and `crash-server` target this service. If keepalived alone is
+    killed, the address and the service stay. Without a file, a track_script checks the service.
 
         ringleader survey keepalived --config lb1.conf --config lb2.conf
         ringleader -- keepalived nopreempt advert_int=2 vrrp_garp_master_refresh=5 C:priority=210
 
     There are as many nodes as unicast_peer shows, or else as there are files, and at least two.
     Files that differ in state, priority, router_id or unicast addresses go to one node each, the
-    first to A. A further node gets the last with `state BACKUP` and a priority that is less by
-    one; say `A,B:FILE` if it is the same on both. A file that `include` names counts if it is
-    given, too. All addresses become IPv4 addresses on one network, and the first is measured.
-    Each vrrp_script checks our service, with your intervals and weights; a vrrp_track_process
-    becomes such a script. Virtual servers and BFD are left out. keepalived skips most wrong lines,
-    with a warning in the node's log. The command line takes the lines of vrrp_instance, and vrrp_*
-    of global_defs. `programs` and `upgrade-to` need only keepalived.
+    first to A. Each extra node gets the last file, with `state BACKUP` and a priority lowered by
+    one; use `A,B:FILE` if the file is the same on both. Included files are used if you pass them,
+    too. All addresses become IPv4 addresses on one network, and the first is measured. Each
+    vrrp_script checks our service, with your intervals and weights; a vrrp_track_process becomes
+    such a script. Virtual servers and BFD are left out. keepalived skips most invalid lines, with a
+    warning in the node's log. The command line takes the lines of vrrp_instance, and vrrp_* of
+    global_defs. `programs` and `upgrade-to` need only keepalived.
 
-    The log has what a notify script would be told, as in `notify: INSTANCE service MASTER 200`.
-    A firewall is `block B vrrp inbound`, and a lost gratuitous ARP `block B arp with outside`.
+    The log shows the arguments that a notify script would get, as in `notify: INSTANCE service
+    MASTER 200`. A firewall is `block B vrrp inbound`, and a lost gratuitous ARP `block B arp with
+    outside`.
 
     Roles:
         leader      holds the address
@@ -256,7 +257,7 @@ class Keepalived(VirtualIpSystem):
         for name in self.overrides:
             if f"Unknown keyword '{name}'" in test.stderr:
                 raise UsageError(
-                    f"{name} is no keyword of vrrp_instance, nor vrrp_* of global_defs"
+                    f"{name} is neither a vrrp_instance keyword nor vrrp_* of global_defs"
                 )
 
     def _record_changes(self) -> None:

@@ -134,11 +134,11 @@ def reset_scheduler_state() -> None:
 
 class Kubernetes(System):
     """The last node is the API server with its etcd. On the others, schedulers compete for a Lease.
-    One that has lost it exits, and is started again as kubelet would do.
+    A scheduler that loses the Lease exits, and is restarted as by kubelet.
 
     A scheduler counts as the leader while its log says that it holds the Lease. The Lease always
     names one holder, but it does not prevent another scheduler from writing. The term counts how
-    often the holder has changed. Our client stands for the scheduler's work: while its scheduler
+    often the holder has changed. Our client simulates the scheduler's work: while its scheduler
     leads, it creates one ConfigMap for each write.
 
         ringleader survey kubernetes --config /etc/kubernetes/manifests/kube-scheduler.yaml

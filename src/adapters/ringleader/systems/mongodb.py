@@ -123,8 +123,8 @@ class Mongodb(System):
         ringleader -- mongodb w=1 electionTimeoutMillis=5000 C:member.priority=0
 
     Files that differ in their address, port or dbPath go to one node each. A mongod.conf has no
-    members, so -n and `--set kinds` decide them. Nor has it the users, so access control is left
-    out, or the timeouts of rs.conf(). The command line takes:
+    members, so -n and `--set kinds` decide them. It has no users either, so access control is left
+    out, and it does not have the timeouts of rs.conf(). The command line takes:
 
         electionTimeoutMillis, heartbeatIntervalMillis, heartbeatTimeoutSecs, catchUpTimeoutMillis,
                            catchUpTakeoverDelayMillis and chainingAllowed, for the replica set
@@ -404,7 +404,7 @@ class ReplicaSetClient(Client):
     def write(self, number: int) -> str | None:
         writes = self._cluster.ringleader.writes
         if not writes.update_one({"_id": number}, {"$inc": {"count": 1}}, upsert=True).acknowledged:
-            raise Failed("w=0 asks for no answer")
+            raise Failed("w=0 requests no acknowledgement")
         return self._last.node
 
     def lookup(self, number: int) -> tuple[bool, str | None]:

@@ -217,12 +217,12 @@ class Mysql(MysqlCluster):
     Give each fragment of my.cnf with --config. They are layered, unless they differ in server_id or
     the member's address. The group's seeds are no member list, so -n decides the size. The command
     line takes any setting of my.cnf. With group_replication_start_on_boot=off, a member that has
-    restarted waits for `rejoin`. So does one that has lost its disk. `programs` needs mysqld.
+    restarted waits for `rejoin`. So does a member that has lost its disk. `programs` needs mysqld.
 
-    Roles, each by the member's own account:
+    Roles, as each member reports them:
         leader        is PRIMARY and writable, and reaches a majority
         stuck         the same without a majority
-        candidate     is PRIMARY, and still applies what its predecessor has left
+        candidate     is PRIMARY, and is still applying its backlog
         follower      is an ONLINE SECONDARY, and reaches a majority
         disconnected  the same without a majority
         recovering, error, offline
@@ -279,7 +279,7 @@ class Mysql(MysqlCluster):
 
     restart = Option(
         "no",
-        "when a server that has ended is started again, as Restart= in its unit says",
+        "when to restart a server that has exited, like systemd's Restart=",
         choices=("on-abort", "on-failure", "always"),
     )
 

@@ -108,7 +108,7 @@ class Session:
                 try:
                     return inbox, json.loads(self._stream.read(int(size) + 2))
                 except ValueError:
-                    raise Failed("an answer is cut off") from None
+                    raise Failed("a reply is truncated") from None
 
     def request_all(self, subject: str, bodies: Iterable[object]) -> list[Tree]:
         """Pipelines one request per body. Raises Failed for any error except a missing message."""
@@ -155,20 +155,20 @@ def role_under(leader: str | None) -> Role:
 class Nats(System):
     """JetStream with one stream, `writes`, on up to five servers. Its election timeout is fixed.
 
-    The leader is that of the stream, as /jsz names it; the meta group often has another. A leader
-    that is cut off claims to lead for many seconds more, but acknowledges no write. Each of our
-    clients publishes through the server on its own node, and waits for the stream's answer. The one
-    outside stays with a server until a request fails.
+    The leader is that of the stream, as /jsz names it; the meta group often has another. A
+    partitioned leader claims to lead for many seconds more, but acknowledges no write. Each of our
+    clients publishes through the server on its own node, and waits for the stream's
+    acknowledgement. The external client uses one server until a request fails.
 
         ringleader survey nats --config nats-server.conf
         ringleader -- nats ping_interval=2s jetstream.max_file_store=1G stream.num_replicas=2
 
     --config takes one file for a node, and those that it includes. Files that differ in server_name
-    or an address go to one node each. `routes` are only seeds, so -n decides the number of nodes. A
-    file that says nothing of JetStream gets it. Where there are users, our clients get their own,
-    and an application gets the first whose password is not hashed. The command line takes any
-    setting of that file, and after `stream.` those of the stream. A folder of `programs` needs
-    `nats-server`.
+    or an address go to one node each. `routes` are only seeds, so -n decides the number of nodes.
+    JetStream is enabled if the file does not mention it. Where there are users, our clients get
+    their own, and an application gets the first whose password is not hashed. The command line
+    takes any setting of that file, and after `stream.` those of the stream. A folder of `programs`
+    needs `nats-server`.
 
     Each replica is compared with the leader through a temporary consumer on its server, because
     NATS can report a replica as current although it holds other messages.
@@ -190,7 +190,7 @@ class Nats(System):
     advice = Advice(
         lost_writes="see the stream's `num_replicas` [stream.num_replicas=1|2]; "
         "see the stream's `storage` [stream.storage!=file]",
-        app_blocked="Shorten the client's ping interval, by which it notices a dead server. It is "
+        app_blocked="Shorten the client's ping interval, which detects a failed server. It is "
         "usually two minutes.",
         app_silent_node="Give the client all servers.",
     )

@@ -209,7 +209,7 @@ def set_attribute(name: str, value: str, *where: str) -> str:
 class Pacemaker(VirtualIpSystem):
     """Pacemaker keeps an address (IPaddr2) running, by default without fencing. The node that holds
     it leads, whichever is the DC; crm_mon would show one holder even while there are two. Nothing
-    is stored: a small service on the address answers with the name of its node. A witness runs
+    is stored: a small service on the address replies with the name of its node. A witness runs
     corosync-qnetd. Without one, and without a corosync.conf, two nodes get `two_node`.
 
         cibadmin -Q > cib.xml
@@ -218,9 +218,9 @@ class Pacemaker(VirtualIpSystem):
 
     Your nodes become A, B and so on, as the nodelist of corosync.conf or else the CIB has them,
     with one link. A quorum device becomes a witness after them. All resources keep their ids,
-    operations, meta attributes and constraints. The first address is measured.
-    Fence devices and SBD become devices that switch our nodes at once, after your delays. `ping`
-    asks the outside client, which `block A with outside` takes away. Any other agent becomes Dummy
+    operations, meta attributes and constraints. The first address is measured. Fence devices and
+    SBD become devices that switch our nodes with only your configured delays. `ping` targets the
+    external client, which `block A with outside` makes unreachable. Any other agent becomes Dummy
     or Stateful, so the time that your services need to start is not part of the downtime.
 
     Unless such a resource is storage or networking, it also starts and monitors our service, which
@@ -231,7 +231,7 @@ class Pacemaker(VirtualIpSystem):
 
     Roles:
         leader      holds the address
-        follower    does not
+        follower    does not hold the address
         joining     is not online in a partition with quorum
         witness     runs corosync-qnetd
     """
@@ -332,7 +332,7 @@ class Pacemaker(VirtualIpSystem):
         others = [name for name in in_cib if name not in names]
         names = [others.pop(0) if others and name not in in_cib else name for name in names]
         if others:
-            raise UsageError(f"the CIB has the node {others[0]}, which corosync.conf lacks")
+            raise UsageError(f"the CIB has the node {others[0]}, which is not in corosync.conf")
         return names
 
     def _node_settings(self, node: str) -> dict[str, str]:
@@ -410,9 +410,7 @@ class Pacemaker(VirtualIpSystem):
         known = property_defaults() if self.properties else {}
         for name in self.overrides:
             if name not in known and not name.startswith(("totem.", "quorum.")):
-                raise UsageError(
-                    f"{name} is no property of Pacemaker, nor totem.NAME or quorum.NAME"
-                )
+                raise UsageError(f"{name} is not a Pacemaker property, totem.NAME or quorum.NAME")
         for name in "maintenance-mode", "stop-all-resources":
             if is_true(self.cib.properties().get(name, "")):
                 raise UsageError(f"with {name}, nothing starts: add {name}=false after `pacemaker`")
@@ -585,4 +583,4 @@ class Pacemaker(VirtualIpSystem):
         A node that has reached a resource's migration-threshold may not run it until then. See
         "Moving Resources Due to Failure" in Pacemaker Explained."""
         run_program("crm_resource", "--cleanup", f"--node={NODE}")
-        return f"the failures on {NODE} are forgotten"
+        return f"the failures on {NODE} are cleared"

@@ -186,19 +186,19 @@ class Patroni(PostgresCluster):
         ringleader survey patroni --config patroni.yml
         ringleader -- patroni synchronous_mode=true ttl=20 C:tags.nofailover=true
 
-    Files of one kind are layered, unless they differ in the member's name or address. None lists
-    the members. Patroni reads `bootstrap.dcs` only when a cluster is made, so add the output of
-    `patronictl show-config` (dynamic.yml), which takes the place of that.
-    Whichever DCS the file names, etcd is used. Every login is trusted, whatever pg_hba says.
-    With a section `watchdog`, a simulated one reboots the node, which meets `expect fenced`.
+    Files of one kind are layered, unless they differ in the member's name or address. No file lists
+    the members. Patroni reads `bootstrap.dcs` only when a cluster is created, so add the output of
+    `patronictl show-config` (dynamic.yml), which replaces it. Whichever DCS the file names, etcd is
+    used. Every login is trusted, whatever pg_hba says. With a section `watchdog`, a simulated one
+    reboots the node, which meets `expect fenced`.
 
     `programs` takes a folder with patroni, one with all of PostgreSQL's programs, or both with a
     colon between. Patroni ignores settings that are newer than it is, and Patroni 4 raises the
     short ttl to 20 s. `upgrade-to` takes any Patroni, and a minor release of PostgreSQL.
 
     The command line takes the dynamic settings, as `patronictl edit-config --set` does, and those
-    of the sections tags, watchdog and log. Without a file, an old primary is rewound or copied
-    anew, as in Debian's template. A delayed standby is not compared with the primary.
+    of the sections tags, watchdog and log. Without a file, an old primary is rewound or cloned
+    again, as in Debian's template. A delayed standby is not compared with the primary.
 
     Roles:
         leader        its database is not in recovery, whoever holds the lock; the term is the
@@ -375,7 +375,7 @@ class Patroni(PostgresCluster):
 
         is_quorum = self.dynamic.get("synchronous_mode") == "quorum"
         if is_quorum and int(self._patroni_version().partition(".")[0]) < 4:
-            raise UsageError("synchronous_mode `quorum` needs Patroni 4; this one takes it for off")
+            raise UsageError("synchronous_mode `quorum` needs Patroni 4; this one treats it as off")
 
     def _run_patroni(self) -> int:
         if self.postgresql_conf and not WAS_READY:  # Patroni would skip unknown parameters

@@ -161,8 +161,8 @@ class RabbitMQ(System):
     beside it, if there is one. An upgrade enables no feature flags.
 
     Only the leader delivers messages, so a replica is checked by the Raft index that it has
-    applied. After a `wipe`, call `replace` at once: with RabbitMQ 4.2.5, an empty node that booted
-    under its old name has deleted the virtual host of the whole cluster.
+    applied. After a `wipe`, call `replace` immediately: with RabbitMQ 4.2.5, an empty node that
+    booted under its old name has deleted the virtual host of the whole cluster.
 
     Roles: leader, stuck, follower, candidate, waiting and the other states of Ra; observer, which
     serves clients but has no replica of the queue; and stopped, where only Erlang runs.

@@ -102,8 +102,8 @@ def wait_for_listener(process: Process, port: int) -> bool:
 
 class Redis(RedisBase):
     """Each member runs a Redis and a Sentinel, and a monitor only a Sentinel. The first member
-    begins as the master. A Redis that exits is started again, as by Debian's unit. A proxy runs
-    HAProxy, which looks for `role:master`. A store of one node is a Redis alone.
+    begins as the master. A Redis that exits is restarted, as by Debian's unit. A proxy runs
+    HAProxy, which looks for `role:master`. A store of one node is a standalone Redis.
 
     Our client asks the Sentinels for the master, and stays with it until a request fails. The
     master is named `mymaster`, unless a sentinel.conf says otherwise.
@@ -114,7 +114,7 @@ class Redis(RedisBase):
     Of several masters in a sentinel.conf, the first is tested. If Sentinel has recorded its
     `known-replica` and `known-sentinel` lines there, they decide how many of each run. Files of one
     kind are layered, unless they differ in their address, port, `sentinel myid` or role. A file
-    that `include` or `aclfile` names counts if it is given with --config, too. Where there are
+    that `include` or `aclfile` names is used if you pass it with --config, too. Where there are
     passwords, our clients get a user of their own. The command line takes any setting of
     redis.conf, and Sentinel's quorum, down-after-milliseconds, failover-timeout and parallel-syncs.
 
@@ -149,14 +149,14 @@ class Redis(RedisBase):
     advice = replace(
         RedisBase.advice,
         downtime="for a quicker failover, see `down-after-milliseconds`",
-        app_blocked="Set timeouts for connecting and for each answer, also for the Sentinels.",
+        app_blocked="Set timeouts for connecting and for each response, also for the Sentinels.",
         app_old_primary="Ask the Sentinels for the master after each failure, also after READONLY.",
     )
 
     sentinel = Option(True, "whether members run a Sentinel; monitors always do")
     files = Option(
         "keep",
-        "`fresh` writes both files anew whenever a node starts, as in a container, and they name "
+        "`fresh` rewrites both files whenever a node starts, as in a container, and they name "
         "the first member as the master. With `ask` they name the master of another Sentinel.",
         choices=("fresh", "ask"),
     )

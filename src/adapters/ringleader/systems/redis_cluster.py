@@ -63,9 +63,9 @@ class RedisCluster(RedisBase):
     """A Redis Cluster, of which one shard is measured.
 
     The first three nodes are masters, and the others are replicas. A begins with all slots but one
-    for each other master. A server that exits is started again after a second. Without a
-    redis.conf, cluster-require-full-coverage is off while a shard has no replica. With one, the
-    loss of such a shard stops all others by default: `-n 6` and replicas=spread give each one.
+    for each other master. A server that exits is restarted after a second. Without a redis.conf,
+    cluster-require-full-coverage is off while a shard has no replica. With one, the loss of such a
+    shard stops all others by default: `-n 6` and replicas=spread give each shard a replica.
 
     Our client writes to one slot. After a failure it asks its own node for that slot's master.
 
@@ -95,18 +95,18 @@ class RedisCluster(RedisBase):
         RedisBase.advice,
         lost_writes=f"see `cluster-node-timeout`; {RedisBase.advice.lost_writes}",
         downtime="for a quicker failover, see `cluster-node-timeout`",
-        app_blocked="Set timeouts for connecting and for each answer.",
+        app_blocked="Set timeouts for connecting and for each response.",
         app_silent_node="Use the driver's cluster client with the addresses of several nodes, and "
         "let it refresh its map of slots after each failure.",
     )
 
     shards = Option(
         3,
-        "so many of the nodes are masters. If that is even or 1, name the replicas in a scenario, "
-        "for `follower` and `others` leave them out.",
+        "the number of masters. If that is even or 1, name the replicas in a scenario, "
+        "as `follower` and `others` omit them.",
     )
     replicas = Option(
-        "first", "all replicas follow A, or are dealt out to the shards", choices=("spread",)
+        "first", "all replicas follow A, or are spread over the shards", choices=("spread",)
     )
     spare = spare_option()
 
@@ -115,7 +115,7 @@ class RedisCluster(RedisBase):
         for file in self.config.all_files(SERVER_FILE):
             if value_of(filter_directives(file), "cluster-enabled").lower() == "no":
                 raise file.error(
-                    f"this is for no cluster, but for the system {self.product.lower()}"
+                    f"a file with `cluster-enabled no` is for the system {self.product.lower()}"
                 )
         self.list_defaults(["cluster-enabled"], (line.name for line in self.user_config))
 

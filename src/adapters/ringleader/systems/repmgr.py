@@ -156,10 +156,10 @@ class Repmgr(PostgresCluster):
         ringleader -- repmgr C:priority=0 postgresql.wal_receiver_timeout=5s
 
     Files of one kind are layered, unless they differ in node_id, node_name, host, port or
-    cluster_name. None lists the members. A file that is included counts if it is given, too.
-    The commands that promote, follow, start and stop are always ours. Every login is trusted,
-    whatever pg_hba.conf says. Without a repmgr.conf, failover is automatic. Without a
-    postgresql.conf, wal_log_hints is on and wal_keep_size is 64MB.
+    cluster_name. No file lists the members. Included files are used if you pass them, too. The
+    commands that promote, follow, start and stop are always ours. Every login is trusted, whatever
+    pg_hba.conf says. Without a repmgr.conf, failover is automatic. Without a postgresql.conf,
+    wal_log_hints is on and wal_keep_size is 64MB.
 
     `programs` takes PostgreSQL's programs, repmgr and repmgrd, or both. repmgr's extension must be
     installed in that PostgreSQL. `upgrade-to` takes only minor releases of either.
@@ -272,7 +272,7 @@ class Repmgr(PostgresCluster):
 
     def check_options(self) -> None:
         if not is_on(self.parameters.get("hot_standby", "on")):
-            raise UsageError("repmgr needs hot_standby = on, to ask its standbys")
+            raise UsageError("repmgr needs hot_standby = on, to query its standbys")
         if bool(find_selected("repmgr")) != bool(find_selected("repmgrd")):
             raise UsageError("the programs must include both repmgr and repmgrd, or neither")
         if find_selected("postgres") and not is_installed("repmgr"):

@@ -253,9 +253,9 @@ class Vault(System):
     """Vault, by default on its own Raft. It has one Shamir key, also in place of a stanza `seal`.
 
     A node counts as the leader if sys/health says that it is active. The others are not asked,
-    because they name a dead leader until the next one is elected. Our client puts secrets into a kv
-    engine, and stays with the first active node that it finds. A proxy runs HAProxy, which checks
-    sys/health. An application gets a root token, and a kv engine of version 2 at secret/.
+    because they name a failed leader until the next one is elected. Our client puts secrets into a
+    kv engine, and stays with the first active node that it finds. A proxy runs HAProxy, which
+    checks sys/health. An application gets a root token, and a kv engine of version 2 at secret/.
 
         ringleader survey vault --config vault.hcl
         ringleader -- vault unseal=manual performance_multiplier=2 autopilot.min_quorum=3
@@ -263,17 +263,17 @@ class Vault(System):
     --config takes HCL or JSON. Files that differ in node_id or an address go to one node each, and
     others are merged as by Vault: a later `storage` replaces an earlier one as a whole. Several
     listeners become one. `retry_join` names only seeds, so -n decides the number of nodes. The
-    storage may also be consul or etcd, whose servers run on the witnesses, or without any beside
-    each member. A folder of `programs` needs `vault`, or the server of that storage.
+    storage may also be consul or etcd, whose servers run on the witnesses, or on each member if
+    there are no witnesses. A folder of `programs` needs `vault`, or the server of that storage.
 
     The command line takes the parameters of the storage, and after `listener.`, `server.` and
     `autopilot.` those of the listener, of the top level, and of `autopilot set-config`.
 
     A standby serves no reads, so it is checked by its vote and the Raft index that it has applied,
-    or else by the health of the Consul or etcd server beside it.
+    or else by the health of the Consul or etcd server on its node.
 
     Roles: leader, follower, disconnected, sealed, removed, exited, spare and the kinds. On a busy
-    machine, a new node of Vault 2.0.1 has taken itself for `removed` while it was catching up.
+    machine, a new node of Vault 2.0.1 has reported itself as `removed` while it was catching up.
     """
 
     title = "Vault with integrated storage"
@@ -299,7 +299,7 @@ class Vault(System):
 
     unsealing = Option(
         "auto",
-        "a node that restarts is given the key at once, or stays sealed until `unseal`",
+        "a node that restarts is unsealed automatically, or stays sealed until `unseal`",
         choices=("manual",),
         name="unseal",
     )
@@ -559,7 +559,7 @@ class Vault(System):
 
         See "Replace a failed machine" in etcd's guide to runtime reconfiguration."""
         if KIND == "witness":
-            raise Refused("only an etcd beside a Vault server can be replaced")
+            raise Refused("only an etcd on a Vault node can be replaced")
 
         done = f"{NODE} runs no etcd"
         if self.storage == "etcd" and NODE in (servers := storage_servers()):
@@ -584,7 +584,7 @@ class Vault(System):
         if not wait_until(lambda: is_removed() or has_joined(), timeout_s=90, every_s=0.3):
             raise Failed(f"{NODE} has not joined")
         if is_removed():
-            raise Failed(f"{NODE} takes itself for removed: call leave, and join again")
+            raise Failed(f"{NODE} reports itself as removed: call leave, and join again")
         return f"{NODE} has joined"
 
     @action

@@ -201,9 +201,9 @@ class ZooKeeper(System):
     A node counts as the leader if `srvr` says so. A partitioned leader says so for another
     syncLimit ticks, but acknowledges no write.
 
-    Our client creates a znode for each write. It uses the server beside it, and opens a new session
-    after each failure. The client outside then tries the next server. A lookup is a plain read,
-    which any node answers from its own copy.
+    Our client creates a znode for each write. It uses its local server, and opens a new session
+    after each failure. The external client then tries the next server. A lookup is a plain read,
+    which any node serves from its own copy.
 
         ringleader survey zookeeper --config zoo.cfg
         ringleader -n 4 -- zookeeper tickTime=1000 syncLimit=2 D:peerType=observer
@@ -217,7 +217,7 @@ class ZooKeeper(System):
     reconfigEnabled=true, `join` and `remove` use `reconfig`. Otherwise they change only the list in
     zoo.cfg, which each server reads when it is next started.
 
-    Roles: leader, follower, observer, and candidate, which serves nobody.
+    Roles: leader, follower, observer, and candidate, which serves no clients.
     """
 
     title = "ZooKeeper"
