@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # Saves orders in Redis, whose master it gets from the Sentinels. By default it has the defaults of
-# redis-py, and so no timeout. `--timeout 1` mends it.
+# redis-py, and so no timeout. `--timeout 1` fixes it.
 #
 #     sudo apt install redis-server python3-redis
 #     ringleader survey redis --app ./orders.py --works 'order saved'
@@ -8,7 +8,7 @@ import argparse, itertools, os, time
 import redis
 
 parser = argparse.ArgumentParser()
-parser.add_argument("--timeout", type=float, help="seconds to wait for a connection or an answer")
+parser.add_argument("--timeout", type=float, help="seconds to wait for a connection or a reply")
 timeout = parser.parse_args().timeout
 
 hosts = [address.split(":") for address in os.environ["REDIS_SENTINELS"].split(",")]

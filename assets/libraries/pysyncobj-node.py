@@ -4,7 +4,7 @@
 #     sudo apt install python3-pysyncobj
 #     ringleader test -n 3..5 -- /usr/bin/python3 pysyncobj-node.py
 #
-# Version 0.3.11 fails, for it keeps its term and its vote only in memory, even with a journal. With
+# Version 0.3.11 fails: it keeps its term and its vote only in memory, even with a journal. With
 # the argument --store this program stores them for it, and the test passes.
 import base64
 import json
@@ -54,7 +54,7 @@ class Transport(pysyncobj.transport.Transport):
 
 
 class Node:
-    """One life of a node. Names that begin with _SyncObj__ are private to the library."""
+    """One incarnation of a node. Names that begin with _SyncObj__ are private to the library."""
 
     def __init__(self, name, names, stored):
         peers = [Address(other) for other in names if other != name]

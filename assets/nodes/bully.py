@@ -2,14 +2,14 @@
 """The bully algorithm (Garcia-Molina, 1982).
 
 The live node with the highest priority leads; here that is the first name in the alphabet. A node
-that misses the leader asks all nodes of higher priority. If one answers, that one takes over. If
+that loses the leader contacts all nodes of higher priority. If one answers, that one takes over. If
 none does, the node announces that it leads. A revived node does the same, and may take over.
 
 The algorithm assumes that a node which does not answer in time is down. In a network partition that
 is wrong, and each side elects a leader.
 
-An election among n nodes takes n messages if only the second node misses the leader, and n*n - 1 if
-all start at once.
+An election among n nodes takes n messages if only the second node times out, and n*n - 1 if
+all start concurrently.
 """
 import json
 import sys
@@ -40,7 +40,7 @@ for line in sys.stdin:
     elif "memory" in message:
         role, leader = message["memory"]
 
-    if kind == "election":  # a node of lower priority misses the leader
+    if kind == "election":  # a node of lower priority has lost the leader
         send(sender, type="alive")
     elif kind == "alive" and role == "candidate":  # a node of higher priority takes over
         role, timer = "follower", TIMEOUT

@@ -70,7 +70,7 @@ for line in sys.stdin:
     elif kind == "wake" and role == "leader":
         lead = True  # it is time for a heartbeat
     elif kind == "wake":
-        # Skip the nodes that did not answer "got", drop what they began, and send the rest again.
+        # Skip the nodes that did not answer "got", drop their messages, and send the rest again.
         ring = [node for node in ring if node not in passed.values()]
         pass_on = [sent for sent in map(json.loads, sorted(passed)) if sent["candidate"] in ring]
         passed = {}

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""A node that takes part in an election. What it reads and writes: ringleader help nodes
+"""A node that takes part in an election. For its protocol, see: ringleader help nodes
 
-Look for a mistake in it (it has one):   ringleader test -- python3 NAME
+Search it for bugs (it has one):         ringleader test -- python3 NAME
 Watch it, and kill the leader with K:    ringleader -n 3 -- python3 NAME
 """
 import json
@@ -35,6 +35,6 @@ for line in sys.stdin:
     elif body["type"] == "beat":
         role, leader, timer = "follower", sender, timeout
 
-    # Every answer ends with one `state`. Its `memory` must hold all that changes after `init`, so
+    # Every reply ends with one `state`. Its `memory` must hold all that changes after `init`, so
     # add each new variable here and above. `memory` lets `test` run its model checker, too.
     send("ringleader", type="state", role=role, leader=leader, memory=[role, leader], **timer)

@@ -1,5 +1,5 @@
-# APScheduler 3, with a job store in Redis that all copies share. It looks as if each run of the job
-# went to one copy, but nothing locks the store, as APScheduler's FAQ warns. It fails without a fault.
+# APScheduler 3, with a job store in Redis shared by all instances. Each run seems to go to one
+# instance, but nothing locks the store, as APScheduler's FAQ warns. It fails without a fault.
 #
 #     sudo apt install redis-server python3-redis python3-apscheduler
 #     ringleader survey --store redis --every 2s --begins 'begin report (?P<job>\d+)' \

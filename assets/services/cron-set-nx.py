@@ -1,5 +1,5 @@
-# A scheduled job without a library. Each period has a key in Redis, and the copy that creates the
-# key runs the job. A crash loses that one job, but on SIGTERM the copy finishes it first.
+# A scheduled job without a library. Each period has a key in Redis, and the instance that creates
+# the key runs the job. A crash loses that one job, but on SIGTERM the instance finishes it first.
 #
 #     sudo apt install redis-server python3-redis
 #     ringleader survey --store redis --every 5s --begins 'begin report (?P<job>\d+)' \

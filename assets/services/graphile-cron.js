@@ -1,5 +1,5 @@
-// A cron job of graphile-worker. Each copy tries to queue the job of each minute, and PostgreSQL
-// lets only the first one do so. Any copy may then run it.
+// A cron job of graphile-worker. Each instance tries to queue each minute's job, and PostgreSQL
+// lets only the first one do so. Any instance may then run it.
 //
 //     sudo apt install postgresql python3-psycopg2
 //     npm install graphile-worker@0.16.6

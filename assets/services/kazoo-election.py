@@ -1,4 +1,4 @@
-# The Election of kazoo, with the listener that its manual recommends: the service rests while the
+# The Election of kazoo, with the listener that its manual recommends: the service waits while the
 # connection is suspended, and ends when the session is lost.
 #
 #     sudo apt install zookeeper python3-kazoo

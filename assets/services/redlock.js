@@ -1,4 +1,4 @@
-// Redlock for Node.js. using() renews the lock beside the work, and aborts the signal if it cannot.
+// Redlock for Node.js. using() renews the lock during the work, and aborts the signal if it cannot.
 //
 //     sudo apt install redis-server python3-redis
 //     npm install @sesamecare-oss/redlock ioredis
@@ -19,7 +19,7 @@ async function work(signal) {
 
 async function main() {
   for (;;) {
-    // It also fails after ten attempts to take a lock that another copy holds.
+    // It also fails after ten attempts to take a lock that another instance holds.
     await redlock.using(['job'], 5000, work).catch((error) => console.log(error.message));
   }
 }

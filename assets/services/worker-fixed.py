@@ -1,4 +1,4 @@
-# worker.py, mended. It renews the lock before each batch, and waits for Redis for less time than
+# worker.py, fixed. It renews the lock before each batch, and waits for Redis for less time than
 # the lock lasts. If either fails, it ends with an exception, and its supervisor starts it again.
 #
 #     sudo apt install redis-server python3-redis

@@ -1,4 +1,4 @@
-# A job that only one copy may do, with a lock in Redis. It looks right, but it is not.
+# A job that only one instance may run, with a lock in Redis. It looks right, but it is not.
 #
 #     sudo apt install redis-server python3-redis
 #     ringleader survey --store redis --lease 5s --works 'processing batch' -- python3 worker.py

@@ -24,7 +24,7 @@ await claims({
 
   async 'a link that is broken or too new says so, and shows what can be read'() {
     const page = await open('#no-such-lesson');
-    await shows(page, /not shown as it was meant.*no-such-lesson/, '#notice');
+    await shows(page, /cannot be shown in full.*no-such-lesson/, '#notice');
     await shows(page, LEADS);
     for (const [hash, said, where, seen] of [
       ['--seed 3 --nodes 99', /from 2 to 10/, '#notice', /5 nodes +seed 3/],

@@ -1,4 +1,4 @@
-// What the page says beside the ring: to a screen reader, and in a notice for everybody.
+// Screen reader announcements, and the notice box.
 
 const MAX_SENTENCES = 40;
 const log = document.getElementById('announcements'), box = document.getElementById('notice');
@@ -9,14 +9,14 @@ function announce(sentence) {
   if (log.children.length > MAX_SENTENCES) log.firstChild.remove();
 }
 
-// Tells those of a frame's sentences that the frame before did not have.
+// Announces the sentences that the previous frame did not have.
 export function announceNew(sentences, isActive) {
   const added = sentences.filter(sentence => sentence && !current.includes(sentence));
   current = sentences;
   if (isActive) added.forEach(announce);
 }
 
-// Shows plain text above the ring until it is dismissed.  '' takes it away.
+// Shows plain text above the ring until it is dismissed.  '' hides the notice.
 export function notice(text) {
   box.firstChild.textContent = text;
   box.hidden = !text;

@@ -1,10 +1,9 @@
-// The introduction, the row of buttons, and the list behind "more".  src/web/web_controls.c chooses
-// the buttons.
+// The intro, the button bar and the "more" dialog.  src/web/web_controls.c picks the buttons.
 import { beginTyping, isEmbedded } from './input.js';
 
 const ARROWS = { Up: '↑', Down: '↓', Left: '←', Right: '→' };
 
-// What "more" shows first, by heading and key.  All other keys are folded away below these.
+// The keys that "more" shows first, by heading.  All others are collapsed below them.
 const GROUPS = {
   Faults: ['K', 'r', 'p', 'h', 'k', 'i', 's'],
   Time: ['Space', ',', 'n'],
@@ -24,7 +23,7 @@ function element(tag, ...children) {
   return node;
 }
 
-// A button that is of no use keeps its place, and the focus if it has it.
+// Uses aria-disabled, so that a disabled button keeps its place and the focus.
 function bindKey(button, key, isEnabled = key !== '') {
   button.dataset.key = key;
   button.setAttribute('aria-disabled', !isEnabled);
@@ -44,13 +43,13 @@ function showPrimary({ buttons, asked, quiz }) {
   });
 }
 
-// Those of a frame that have no button of their own.
+// Returns the keys of a frame that have no dedicated button.
 function otherKeys({ buttons, course, more }) {
   const elsewhere = [course, ...buttons.map(([key]) => key)];
   return more.filter(([keys]) => !keys.every(key => elsewhere.includes(key)));
 }
 
-// As a terminal's footer: as many as there is space for.  "more" has them, too, for the Tab key.
+// Shows as many keys as fit, like a terminal footer.  Tab reaches them through "more".
 function showSecondary(frame) {
   const rows = otherKeys(frame).filter(([, label]) => label);
   secondary.replaceChildren(...rows.map(([keys, label]) => element('span', ...keys.map((key, i) => {
@@ -73,8 +72,7 @@ export function showButtons(frame) {
   }
 }
 
-// Of several keys in a row a finger needs the arrows and digits.  The others are other names for
-// those, or do what a tap on the screen does.
+// On a touch screen, reduces a row of keys to arrows and digits.  The rest are aliases or taps.
 function keysOf([keys]) {
   if (!coarsePointer.matches || keys.length === 1) return keys;
   return keys.filter(key => key in ARROWS || /^\d$/.test(key));
@@ -88,13 +86,15 @@ function listRow(row) {
   return element('li', ...keys.map(key => keyButton(key)), words);
 }
 
-// The keys of the view or dialog that is open, then GROUPS, then the rest behind a fold.
+// Returns the keys of the open view or dialog, then GROUPS, then the collapsed rest.
 function listParts(rows) {
-  const local = rows.filter(([, , , isLocal]) => isLocal), parts = [element('ul', ...local.map(listRow))];
+  const local = rows.filter(([, , , isLocal]) => isLocal);
+  const parts = [element('ul', ...local.map(listRow))];
   const rest = new Set(rows.filter(row => !local.includes(row)));
 
   for (const [heading, keys] of Object.entries(GROUPS)) {
-    const group = keys.flatMap(key => [...rest].filter(([[first], label]) => first === key && label));
+    const group = keys.flatMap(key =>
+      [...rest].filter(([[first], label]) => first === key && label));
     if (group.length === 0) continue;
     const buttons = group.map(([[key], label, title]) =>
       Object.assign(keyButton(key, element('span', label)), { title }));
@@ -107,7 +107,7 @@ function listParts(rows) {
   return rest.size > 0 ? [...parts, details] : parts;
 }
 
-// The list stays as it was when it was opened: nothing moves under a finger.
+// The list is built only on opening, so that nothing moves during a tap.
 more.onclick = () => {
   full.href = location.href;
   allLinks.replaceChildren(...[...links.children].map(link => link.cloneNode(true)));
@@ -117,7 +117,7 @@ more.onclick = () => {
   list.scrollTop = 0;
 };
 
-// press(name) is called for each button that is pressed.
+// Calls press(name) for each button press.
 export function listen(press) {
   bar.onclick = all.onclick = start.onclick = ({ target }) => {
     const button = target.closest('button, a'), key = button?.dataset.key;
@@ -129,7 +129,7 @@ export function listen(press) {
   };
 }
 
-// Space and Enter stay the ring's after a click, and a phone keeps its keyboard.
+// Keep the focus on the dashboard, so Space and Enter reach it and a phone's keyboard stays open.
 bar.onmousedown = intro.onmousedown = event => event.preventDefault();
 dismiss.onclick = () => { intro.hidden = isDismissed = true; };
 intro.hidden = isDismissed;

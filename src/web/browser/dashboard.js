@@ -1,4 +1,4 @@
-// The one dashboard of the page: it begins, is shown, rests while nobody sees it, and keeps files.
+// Launches and displays the dashboard, pauses it while hidden, and stores its files.
 import { listen, showButtons } from './buttons.js';
 import { trackFrame, isAwake, sleep, connectInput } from './input.js';
 import { start } from './run.js';
@@ -12,9 +12,10 @@ const PREFERENCES = Object.entries({
   calm: '(prefers-reduced-motion: reduce)',
   touch: '(pointer: coarse)',
 }).map(([name, query]) => [name, matchMedia(query)]);
-const PERSISTENT_FILES = ['.config/ringleader/config', '.local/state/ringleader/done']; // tui/model/config.h and progress.h
-const VISIBLE_RATIO = 0.3; // of the ring, before it begins
-const DOWNLOAD_WINDOW_MS = 5000; // after a key, a file counts as asked for
+// See tui/model/config.h and progress.h.
+const PERSISTENT_FILES = ['.config/ringleader/config', '.local/state/ringleader/done'];
+const VISIBLE_RATIO = 0.3; // of the screen, needed to start
+const DOWNLOAD_WINDOW_MS = 5000; // only a file saved this soon after a key is downloaded
 const NARROW_COLS = 80;
 
 const screen = document.getElementById('screen');
@@ -22,7 +23,7 @@ let run = null, size, shown = {}, isVisible = false, lastKeyMs = -Infinity;
 
 // ---- files
 
-// A sandbox, or a browser's setting, may forbid even to look.
+// A sandbox or browser setting may make any access to localStorage throw.
 function withStorage(use) {
   try {
     return use(localStorage);
@@ -51,7 +52,7 @@ function save(name, bytes) {
   }
 }
 
-// ---- what the browser says
+// ---- browser events
 
 function resize() {
   const before = size;
@@ -59,11 +60,11 @@ function resize() {
   if (size.rows !== before?.rows || size.cols !== before.cols) run?.size(size.rows, size.cols);
 }
 
-// Where a phone's keyboard covers the page and does not shrink it.
+// Handles phone keyboards that cover the page instead of resizing it.
 function followViewport() {
   const { height, scale } = visualViewport, isZoomed = scale > 1.01;
   document.body.classList.toggle('zoomed', isZoomed);
-  document.body.style.setProperty('--visible-height', shown.typing && !isZoomed ? `${height}px` : '');
+  document.body.style.setProperty('--viewport', shown.typing && !isZoomed ? `${height}px` : '');
   if (shown.typing && !isZoomed) scrollTo(0, 0);
 }
 
@@ -97,8 +98,7 @@ function show(frame) {
   if (size.cols < NARROW_COLS && frame.wrong !== (before.wrong ?? '')) notice(frame.wrong);
 }
 
-// Begins `ringleader WORDS...` in the place of what is there.  The options are those of start() in
-// run.js.
+// Replaces the current run with `ringleader WORDS...`.  For the options, see start() in run.js.
 export function launch(words, options) {
   run?.stop();
   run = null;
@@ -118,10 +118,10 @@ export function launch(words, options) {
   });
 }
 
-// name: as in code_names, or a character.
+// Sends a key: a name from code_names, or a character.
 export function key(name) {
   lastKeyMs = performance.now();
-  if (!shown.typing && getSelection().type === 'Range') getSelection().empty(); // its text goes
+  if (!shown.typing && getSelection().type === 'Range') getSelection().empty(); // it is redrawn
   run?.key(name);
 }
 

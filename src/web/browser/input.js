@@ -1,4 +1,4 @@
-// Keyboard, mouse and fingers become the dashboard's keys and clicks.
+// Translates keyboard, mouse and touch input into dashboard keys and clicks.
 import { cellAt } from './screen.js';
 
 const NAMES = {
@@ -8,7 +8,7 @@ const NAMES = {
 };
 const WHEEL_PX = 50, WHEEL_ROWS = 3; // for one step of the wheel
 const DRAG_PX = 10;
-const BLANKS = ' '.repeat(16); // in the input, so that there is always something to rub out
+const BLANKS = ' '.repeat(16); // pads the input, so Backspace always deletes something
 
 const [board, screen, line, overlay] =
   ['board', 'screen', 'line', 'overlay'].map(id => document.getElementById(id));
@@ -20,7 +20,7 @@ export function connectInput(to) {
   dashboard = to;
 }
 
-// ---- in an article it takes nothing until it is clicked
+// ---- when embedded, input is ignored until the first click
 
 export const isAwake = () => overlay.hidden;
 
@@ -44,10 +44,10 @@ overlay.onclick = () => {
 addEventListener('blur', sleep);
 sleep();
 
-// ---- a line that is typed
+// ---- text entry
 //
-// The screen shows it.  The input is there for a phone's keyboard, which tells no keys but changes
-// the text: what has changed is rubbed out and typed.
+// The screen shows the text.  The hidden input exists for phone keyboards, which edit the text
+// without key events.  Each edit is converted to Backspace and character keys.
 
 let typed = BLANKS;
 
@@ -70,7 +70,7 @@ export function beginTyping() {
 }
 
 line.oninput = ({ inputType, isComposing }) => {
-  // Rubbing out more than there is would close the line, and make keys of what is typed next.
+  // An extra Backspace would close the prompt, and turn later input into commands.
   const [before, now] = [typed, toAscii(line.value)]
     .map(text => inputType?.startsWith('delete') ? text : text.replace(BLANKS, ''));
   let same = 0;
@@ -101,7 +101,7 @@ function isOurs(target) {
   return isAwake() && (target === document.body || board.contains(target));
 }
 
-// AltGr comes as Ctrl and Alt, and a Mac's Option as Alt with a sign that is no letter or digit.
+// AltGr arrives as Ctrl+Alt, and a Mac's Option as Alt with a symbol.  Neither is a shortcut.
 function isShortcut({ key, ctrlKey, altKey, metaKey }) {
   const isSymbol = /^[!-~]$/.test(key) && !/\w/.test(key);
   return metaKey || (altKey ? !isSymbol : ctrlKey);
@@ -109,7 +109,7 @@ function isShortcut({ key, ctrlKey, altKey, metaKey }) {
 
 let lastKey = '';
 
-// Nobody is caught in the ring: Shift and Tab leaves it, and so does Tab after Esc.
+// Avoids a focus trap: Shift+Tab leaves the dashboard, and so does Tab after Esc.
 function isForBrowser({ key, shiftKey, target }) {
   if (key === 'Tab' && (shiftKey || lastKey === 'Escape')) return true;
   if (target === line) return key.length === 1 || key === 'Backspace';
@@ -128,7 +128,7 @@ addEventListener('keydown', event => {
   dashboard.key(name);
 });
 
-// ---- mouse and fingers
+// ---- mouse and touch
 
 let wheeledPx = 0, drag = null;
 
@@ -174,7 +174,7 @@ screen.onpointermove = event => {
 screen.onclick = event => {
   const [row, col] = cellAt(event);
   if (shown.typing) {
-    line.blur(); // its keyboard may have been put away
+    line.blur(); // the phone's keyboard may have been dismissed
     beginTyping();
   } else if (!drag?.moved) dashboard.click(drag?.scrubs ? shown.timeline : row, col);
   drag = null;

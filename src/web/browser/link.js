@@ -1,5 +1,5 @@
-// What follows # in a link is a command line of the dashboard.  It is a stranger's, so it may only
-// set up a ring and say what is shown.
+// Parses the URL fragment as a dashboard command line.  The fragment is untrusted, so it may only
+// configure the simulation and the view.
 import { launch } from './dashboard.js';
 import { notice } from './announce.js';
 
@@ -11,7 +11,7 @@ const SETTINGS = `hop heartbeat lease vote-timeout pre-vote-interval hop-timeout
 const NAME = /^(?!run$)\w[\w.-]*$/; // of a scenario, or `course`: no path
 const QUOTED_MAX = 200, WORDS_MAX = 100;
 
-// ---- from the address to words
+// ---- parsing
 
 // A % that encodes nothing stays, as in `loss 10%`.
 function decode(text) {
@@ -21,7 +21,7 @@ function decode(text) {
   });
 }
 
-// As a shell splits it.  A quote that is still open at the end is a flaw.
+// Splits a line like a shell.  Reports an unterminated quote in `problems`.
 function split(line, problems) {
   const unquote = (part, single, double, escaped) => {
     const quoted = single ?? double;
@@ -57,15 +57,15 @@ function read(words, problems) {
     }
   }
   if (ignored.length > 0) {
-    problems.push(`${ignored.join(' ').slice(0, QUOTED_MAX)} is ignored out, because a link may not ` +
-      'use it, or it is from a newer version');
+    problems.push(`${ignored.join(' ').slice(0, QUOTED_MAX)} is left out, because a link may ` +
+      'not use it, or it is from a newer version');
   }
   return { names, options, program: words };
 }
 
-// ---- opening one
+// ---- launching
 
-// What is tried next when the program has refused `link` with `complaint`.  null: nothing is left.
+// Returns `link` without the part that the error `message` blames, or null if nothing is left.
 function reduceLink(link, message) {
   const { names, options, program } = link, blamed = /^--([\w-]+)/.exec(message)?.[1];
   const others = options.filter(([name]) => name !== blamed);
@@ -80,7 +80,7 @@ function reduceLink(link, message) {
 function attempt(link, problems) {
   const options = link.options.map(option => `--${option.join('=')}`);
   let output = '', hasStarted = false;
-  notice(problems.length > 0 ? `This link is not shown as it was meant: ${problems.join('; ')}.` : '');
+  notice(problems.length > 0 ? `This link cannot be shown in full: ${problems.join('; ')}.` : '');
   launch([...link.names, ...options, ...link.program], {
     frame: () => hasStarted = true,
     printed: text => output += text,
@@ -93,7 +93,7 @@ function attempt(link, problems) {
   });
 }
 
-// Begins the dashboard that `hash` names, or as much of it as can be.
+// Launches the dashboard for `hash`, dropping any invalid parts.
 export function openLink(hash) {
   const problems = [];
   attempt(read(split(decode(hash.slice(1)), problems), problems), problems);

@@ -1,7 +1,7 @@
-// What the page has in place of processes: nodes of Raft that answer each line at once.
+// Replaces node processes in the browser with Raft nodes that reply synchronously.
 import { raftNode } from './raft.js';
 
-// With the blanks that Python writes, because a trace keeps the text of messages.
+// Matches Python's spacing, because traces record the text of messages.
 const json = value => JSON.stringify(value, null, 1).replace(/,\n */g, ', ').replace(/\n */g, '');
 
 // The functions that src/web/web_programs.c calls.

@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
-"""pack.py RINGLEADER.WASM > ringleader.html: page.html, with each @NAME@ in it filled in.
+"""pack.py RINGLEADER.WASM > ringleader.html: fills in the @NAME@ placeholders of page.html.
 
-@program@ is the program, packed; @source@ a link to $SOURCE, if that is an address of the web; any
-other is a file of this folder with all that it imports.  @worker.js@ is packed, too.
+@program@ is the compressed program, and @source@ a link to $SOURCE if that is an HTTPS URL.  Any
+other name is a file in this folder, bundled with its imports.  @worker.js@ is also compressed.
 """
 import base64
 import gzip
@@ -24,7 +24,7 @@ def output(*command):
 
 
 def source_link():
-    # An address to clone from may have a password in it.
+    # A clone URL may contain a password.
     found = re.fullmatch(r"https://(?:[^/]*@)?([^?#\s]+?)(?:\.git)?", os.environ.get("SOURCE", ""))
     link = '<a href="https://{}" target="_blank" rel="noopener">Source</a>'
     return link.format(html.escape(found[1])).encode() if found else b""

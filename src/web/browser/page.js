@@ -1,10 +1,10 @@
-// The page: begins the dashboard as its address says.
+// Entry point: launches the dashboard from the page's URL.
 import { isEmbedded } from './input.js';
 import { openLink } from './link.js';
 
 function open() {
   openLink(location.hash);
-  // A screen reader keeps letters for itself until the ring has the focus.
+  // A screen reader intercepts letter keys until the dashboard has the focus.
   if (!isEmbedded) document.getElementById('screen').focus({ focusVisible: false });
 }
 

@@ -2,8 +2,7 @@
 
 const BEAT = { wake_in_ms: 50 }; // the time between a leader's heartbeats
 
-// Begins a life of a node.  Returns the function that takes each message, and answers it by calls
-// of send(dest, body).
+// Starts a node incarnation.  Returns its message handler, which replies through send(dest, body).
 export function raftNode(send) {
   let name, nodes, others, role, leader, votes, term, vote;
 

@@ -1,6 +1,6 @@
-// Starts the program, which pack.py has put into the page: each run in a worker (worker.js).
+// Runs the program that pack.py embedded in the page, with one worker (worker.js) per run.
 
-// Promises the bytes that pack.py has packed into this element.
+// Returns a promise of the decompressed content of element `id`.
 function unpack(id) {
   const bytes = atob(document.getElementById(id).textContent);
   const packed = new Response(Uint8Array.from(bytes, byte => byte.charCodeAt(0)));
@@ -17,12 +17,13 @@ const prepared = prepare();
 
 // Runs `ringleader WORDS...`.
 //   rows, cols        of the screen
-//   preferred, rests  as if prefer() and rest() had been called before it begins
-//   files             { name: text } that it finds
+//   preferred         initial value for prefer()
+//   paused            initial value for pause()
+//   files             initial files, as { name: text }
 //   frame(frame)      a screen, as src/web/web_display.c writes it
-//   said(text, fd)    it has printed something
+//   printed(text, fd) output of the program
 //   saved(name, bytes)
-//   ended(code, why)  its exit code; or null, and why it broke down.  Not after stop().
+//   ended(code, reason)  the exit code, or null and the crash reason.  Not called after stop().
 export function start(words, {
   rows = 24, cols = 80, preferred = [], paused = false, files = {}, ...handlers
 }) {
@@ -58,7 +59,7 @@ export function start(words, {
     click: (row, col) => post('key', 'Click', row, col),
     size: (rows, cols) => post('size', rows, cols),
     prefer: names => post('prefer', names), // see page_prefers()
-    pause: paused => post('pause', paused), // its clock stands, and it does nothing
+    pause: paused => post('pause', paused), // stops the program and its clock
     stop,
   };
 }

@@ -1,4 +1,4 @@
-// The dashboard's cells in the page: text that can be selected, and its lines on a canvas.
+// Renders the dashboard's cells: text as selectable DOM nodes, and line characters on a canvas.
 //
 // A cell is a whole number of the device's pixels wide and high, so lines meet in every font.
 
@@ -6,7 +6,7 @@ const BOLD = 1, DIM = 2, REVERSE = 4, UNDERLINE = 8; // tui/draw/theme.h
 const STROKE_WIDTH = 9, STROKE_HEIGHT = 19; // the cell of tui/draw/picture.c
 const DIM_ALPHA = 0.7;
 const WIDTH_EM = 0.59, HEIGHT_EM = 1.22; // of a cell
-// Columns and rows: for all of the main page, and for a ring at all.
+// Columns and rows for the full main page, and the minimum for showing the ring.
 const FULL_SIZE = [120, 31], MIN_SIZE = [46, 24];
 const DEFAULT_REM = 15 / 16, MIN_PX = 11.2;
 
@@ -25,7 +25,7 @@ let last = []; // the lines of the last frame
 // A frame can be forged (run.js): nothing but a colour gets into the style sheet.
 const hex = number => '#' + (number & 0xffffff).toString(16).padStart(6, '0');
 
-// Large where there is space, else as usual, and smaller only for the sake of the ring.
+// Returns the font size: larger than the default if there is space, smaller only to fit the ring.
 function fontFor(width, height) {
   const fitting = ([cols, rows]) => Math.min(width / cols / WIDTH_EM, height / rows / HEIGHT_EM);
   const defaultPx = DEFAULT_REM * parseFloat(getComputedStyle(document.documentElement).fontSize);
@@ -43,7 +43,7 @@ function setLetterSpacing(widthPx) {
 }
 
 // Fits the cells to the space there is.  Returns { rows, cols }.
-//   keepsFont  the space is only lent to a phone's keyboard
+//   keepsFont  a phone's keyboard has reduced the space temporarily
 export function fit({ keepsFont }) {
   const { width, height } = screen.getBoundingClientRect(), ratio = devicePixelRatio;
   const available = [width, height, ratio, !keepsFont].join();
@@ -68,7 +68,7 @@ export function fit({ keepsFont }) {
   return size;
 }
 
-// [row, col] of a pointer's event.
+// Returns the [row, col] of a pointer event.
 export function cellAt({ clientX, clientY }) {
   const { left, top } = canvas.getBoundingClientRect(), ratio = devicePixelRatio;
   return [(clientY - top) * ratio / cell.height, (clientX - left) * ratio / cell.width]
@@ -83,7 +83,8 @@ function ruleOf([ink, paper, attributes], look) {
   if (attributes & REVERSE) [fore, back] = [back, fore];
   inks[look] = fore;
   return `#screen .l${look}{color:${fore};${filled ? `background:${back};` : ''}`
-    + (attributes & BOLD ? 'font-weight:bold;' : '') + (attributes & DIM ? `opacity:${DIM_ALPHA};` : '')
+    + (attributes & BOLD ? 'font-weight:bold;' : '')
+    + (attributes & DIM ? `opacity:${DIM_ALPHA};` : '')
     + (attributes & UNDERLINE ? 'text-decoration:underline}' : '}');
 }
 
@@ -98,7 +99,7 @@ forced.addEventListener('change', colour);
 
 // ---- lines
 
-// A line that cannot be in the very middle is drawn for a cell that is a pixel larger, and cut.
+// A line that cannot be centred exactly is drawn for a cell one pixel larger, and clipped.
 function renderGlyph(character, look) {
   const [weight, path] = strokes[character], { width, height } = cell;
   const glyph = Object.assign(document.createElement('canvas'), cell);
@@ -115,7 +116,7 @@ function renderGlyph(character, look) {
   return glyph;
 }
 
-// Foreign text comes with its width; in all other text each character takes one column.
+// External text carries its width.  All other text has one column per character.
 const columnsOf = ([text, , , columns]) => Number(columns ?? text.length);
 
 const isLine = ([text, , , columns]) => columns === undefined && text[0] in strokes;
@@ -140,7 +141,7 @@ function redraw() {
 
 // ---- text
 
-// These are emoji, too.
+// Forces text presentation of characters that are also emoji.
 const AS_TEXT = { '♥': '♥\ufe0e', '✖': '✖\ufe0e', '✂': '✂\ufe0e' };
 
 function classOf([text, look, clickable, columns]) {
@@ -168,7 +169,7 @@ function writeRow(div, pieces, before) {
   for (let i = pieces.length; i < before.length; i++) div.lastChild.remove();
 }
 
-// Where the lines of a row stand, and how they look.
+// Returns a signature of the positions and styles of a row's line characters.
 const linesOf = pieces =>
   pieces.map(piece => isLine(piece) ? piece[0] + piece[1] : columnsOf(piece)).join();
 

@@ -1,5 +1,5 @@
-// What the program runs on: the calls of WASI that it makes (a clock, chance, files in memory),
-// and waiting, for which it is unwound.  It needs no page: tests run it in Node.js, too.
+// A minimal WASI runtime (clock, random numbers, in-memory files), and blocking waits through
+// Asyncify.  It does not use the DOM, so tests can run it in Node.js.
 
 const ERRNO = { badf: 8, exist: 20, noent: 44, nosys: 52, spipe: 70 };
 const KIND = { terminal: 2, folder: 3, file: 4 };
@@ -13,7 +13,7 @@ class Exit {
   }
 }
 
-// The program's memory, which may have grown since the last look.
+// Accesses the program's memory through fresh views, because the memory may grow.
 class Memory {
   memory = null;
   bytes = (at, length) => new Uint8Array(this.memory.buffer, at >>> 0, length);
@@ -27,7 +27,7 @@ class Memory {
   }
 }
 
-// The two calls by which the program gets a list of words: its arguments, or its environment.
+// Returns the two WASI calls that pass a string list: the arguments or the environment.
 function listCalls(name, words, memory) {
   const encoded = words.map(word => encoder.encode(word + '\0'));
   return {
@@ -59,7 +59,7 @@ function append(file, bytes) {
   file.length += bytes.length;
 }
 
-// One folder, in which a slash is a letter like any other.
+// A flat file system, in which a slash is an ordinary character.
 function fileCalls({ files: initial = {}, printed, saved }, memory) {
   const files = new Map(Object.entries(initial).map(([name, content]) =>
     [name, newFile(encoder.encode(content))]));
@@ -72,7 +72,7 @@ function fileCalls({ files: initial = {}, printed, saved }, memory) {
     return memory.put(at + 32, BigInt(length));
   };
   const withOpen = call => (fd, ...rest) => open[fd] ? call(open[fd], ...rest, fd) : ERRNO.badf;
-  // move(handle, bytes, fd) takes or fills one part, and says how much of it
+  // move(handle, bytes, fd) reads or writes one iovec, and returns the byte count
   const inParts = move => withOpen((handle, parts, count, out, fd) => {
     let total = 0;
     for (let at = parts; at < parts + 8 * count; at += 8)
@@ -156,12 +156,12 @@ function systemCalls(words, options, memory) {
   return new Proxy(calls, { get: (known, name) => known[name] ?? (() => ERRNO.nosys) });
 }
 
-// Runs `ringleader WORDS...` and gives its exit code.
+// Runs `ringleader WORDS...` and returns its exit code.
 //   module  a WebAssembly.Module
-//   files   { name: text } that are there at the beginning
-//   said(text, fd), saved(name, bytes)  it has printed something; it has written a file
+//   files   initial files, as { name: text }
+//   printed(text, fd), saved(name, bytes)  callbacks for output and for written files
 //   nowMs() its monotonic clock
-//   page(memory)  gives the functions of src/web/page.h; wait(ms) returns a promise
+//   page(memory)  returns the functions of src/web/page.h; wait(ms) returns a promise
 export async function main(module, words, options) {
   const memory = new Memory(), page = options.page(memory);
   let program, waiting = null;

@@ -1,11 +1,11 @@
-// One run of the program, in a thread of its own.  run.js is the other end of its messages.
+// Runs the program in a worker thread, controlled by messages from run.js.
 import { programCalls } from './nodes.js';
 import { main } from './system.js';
 
 const send = postMessage.bind(self);
 const keys = [];
 let size, preferred, isShown = true, wake = () => {};
-let pausedMs = 0, pausedAtMs = null; // the program's clock leaves this out
+let pausedMs = 0, pausedAtMs = null; // excluded from the program's clock
 
 const commands = {
   key(name, row, col) {
@@ -53,7 +53,7 @@ const commands = {
   },
 };
 
-// At rest only a key wakes it.
+// While paused, only a key ends the wait.
 function wait(ms) {
   return new Promise(resolve => {
     const dueMs = keys.length > 0 ? 0 : pausedAtMs !== null ? -1 : ms;
