@@ -6,7 +6,7 @@ import threading
 
 from ringleader import Role, System, main
 from ringleader.node import RUN_DIR, SHARED_DIR, Marker
-from ringleader.process import output
+from ringleader.process import run_program
 from ringleader.server import Server
 
 LEADS = Marker("leads", RUN_DIR)
@@ -21,7 +21,7 @@ class Releases(System):
     program_names = ("release-server",)
 
     def version(self):
-        return output("release-server", "--version").strip()
+        return run_program("release-server", "--version").strip()
 
     def running_version(self):
         return VERSION.read_text().strip()
