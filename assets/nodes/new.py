@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""A node that takes part in an election. What it reads and writes: ringleader help nodes
+"""A node that takes part in an election. For its protocol, see: ringleader help nodes
 
-Look for a mistake in it (it has one):   ringleader test -- python3 NAME
+Search it for bugs (it has one):         ringleader test -- python3 NAME
 Watch it, and kill the leader with K:    ringleader -n 3 -- python3 NAME
 """
 import json
@@ -19,8 +19,8 @@ for line in sys.stdin:
 
     if body["type"] == "init":
         name, nodes = body["node_id"], body["node_ids"]
-        patience = {"wake_in_ms": 100 + 50 * nodes.index(name)}  # shortest for the first
-        role, leader, timer = "follower", None, patience
+        timeout = {"wake_in_ms": 100 + 50 * nodes.index(name)}  # shortest for the first
+        role, leader, timer = "follower", None, timeout
         send(sender, type="init_ok", in_reply_to=body["msg_id"])
     elif "memory" in message:  # the model checker sets the state to continue from
         role, leader = message["memory"]
@@ -33,8 +33,8 @@ for line in sys.stdin:
             if node != name:
                 send(node, type="beat")
     elif body["type"] == "beat":
-        role, leader, timer = "follower", sender, patience
+        role, leader, timer = "follower", sender, timeout
 
-    # Every answer ends with one `state`. Its `memory` must hold all that changes after `init`, so
+    # Every reply ends with one `state`. Its `memory` must hold all that changes after `init`, so
     # add each new variable here and above. `memory` lets `test` run its model checker, too.
     send("ringleader", type="state", role=role, leader=leader, memory=[role, leader], **timer)

@@ -11,7 +11,7 @@ REDIS_CONF = "tests/data/configs/redis.conf"
 SENTINEL_CONF = "tests/data/configs/sentinel.conf"
 
 LOCKED_OUT = """#!/usr/bin/env python3
-from ringleader import action
+from ringleader import action, main
 from ringleader.systems.redis import Redis
 
 
@@ -20,11 +20,11 @@ class LockedOut(Redis):
 
     @action
     def forget_password(self):
-        self.order().config_set("masterauth", "wrong")
-        return self.order().client_kill_filter(_type="master")
+        self.admin_connection().config_set("masterauth", "wrong")
+        return self.admin_connection().client_kill_filter(_type="master")
 
 
-LockedOut.main()
+main(LockedOut)
 """
 
 

@@ -1,15 +1,16 @@
-"""Starts, watches and uses the real systems that ringleader tests.
+"""Adapters for the real systems that ringleader tests.
 
-Each system is a subclass of `System`. ringleader runs one process for each of its verbs, such as
-`start`, `state` and `write`, inside the sandbox of a node. `ringleader help embedded` has the
-contract, and `ringleader new mine.py -- redis` writes a subclass to begin with.
+Each adapter subclasses `System`. ringleader runs one process per verb, such as `start`, `state` or
+`write`, in a node's sandbox. See `ringleader help embedded`. `ringleader new mine.py -- redis`
+generates a subclass to start from.
 """
 
 from ringleader.client import Client
 from ringleader.errors import Failed, Refused, UsageError
 from ringleader.library import Library
 from ringleader.options import Option
-from ringleader.system import Cost, Remedies, Role, System, action
+from ringleader.system import Advice, Cost, Role, System, action
+from ringleader.verbs import main
 
 __all__ = [
     "Client",
@@ -18,9 +19,10 @@ __all__ = [
     "Library",
     "Option",
     "Refused",
-    "Remedies",
+    "Advice",
     "Role",
     "System",
     "UsageError",
     "action",
+    "main",
 ]

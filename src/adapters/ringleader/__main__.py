@@ -1,25 +1,27 @@
-"""python3 -m ringleader NAME VERB [OPTION...] calls a verb of a shipped system or store."""
+"""python3 -m ringleader NAME VERB [OPTION...] runs a verb of a built-in system or store."""
 
 import importlib
 import importlib.util
 import inspect
 import sys
 
-from ringleader import System
+from ringleader import System, main
 
 
 def find(name: str) -> type[System]:
-    """Returns the class of a name such as `redis-cluster`."""
+    """Returns the adapter class for a name such as `redis-cluster`."""
     for package in "systems", "stores":
         path = f"ringleader.{package}.{name.replace('-', '_')}"
         if importlib.util.find_spec(path):
-            for _, kind in inspect.getmembers(importlib.import_module(path), inspect.isclass):
-                if kind.__module__ == path and issubclass(kind, System):
-                    return kind
+            for _, system_class in inspect.getmembers(
+                importlib.import_module(path), inspect.isclass
+            ):
+                if system_class.__module__ == path and issubclass(system_class, System):
+                    return system_class
     sys.exit(f"there is no system {name}")
 
 
 if __name__ == "__main__":
     if len(sys.argv) < 3:
         sys.exit(__doc__)
-    find(sys.argv[1]).main(sys.argv[2:])
+    main(find(sys.argv[1]), sys.argv[2:])

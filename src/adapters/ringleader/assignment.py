@@ -1,12 +1,12 @@
-"""Decides which node gets which file of --config, and reads the member list from them.
+"""Assigns the --config files to nodes, and reads the member list from them.
 
 For each kind of file:
   - `--config B:FILE` goes to B.
-  - Several files that differ in an identity or an address go to the nodes that they name.
-  - All other files go to all nodes, which each get an identity of their own.
-  - A node that has several files gets them layered in order, with those of `B:FILE` last. If the
-    format has no layers, `B:FILE` replaces the file for all, and anything else is an error.
-A file that another one includes goes wherever that one goes.
+  - Files that differ in an identity or address go to the nodes that they name.
+  - All other files go to all nodes, and each node gets its own identity.
+  - A node's files are layered in order, with `B:FILE` last. If the format has no layers, `B:FILE`
+    replaces the shared file, and any other combination is an error.
+An included file goes to the same nodes as the file that includes it.
 """
 
 import re
@@ -18,7 +18,7 @@ from pathlib import PurePath
 from shlex import quote
 from typing import Any, TypeVar
 
-from ringleader import foreign
+from ringleader import unsupported
 from ringleader.config import ConfigFile
 from ringleader.errors import UsageError
 from ringleader.node import LETTERS, NODE, NODES
@@ -30,120 +30,128 @@ T = TypeVar("T")
 class Member:
     """An entry of a member list."""
 
-    names: Collection[str] = ()  # its name, ID and host, to be matched with a file's own values
-    kind: str = "member"  # or one of System.kinds, or a word of the system's own, like "observer"
+    names: Collection[str] = ()  # name, ID and host, matched against a file's identity
+    kind: str = "member"  # or one of System.kinds, or a custom kind such as "observer"
 
 
 @dataclass(frozen=True)
 class Include:
-    """A file's reference to other files. ConfigFile.parts has those that were given, by `path`."""
+    """An include directive. The matching files are in ConfigFile.parts, keyed by `path`."""
 
-    path: str  # as it is written; only its last component is compared, and may have wildcards
-    recognizes: Callable[[ConfigFile], bool] | None = None  # by its content, if no name matches
+    path: str  # as written; only the last component is compared, and may have wildcards
+    recognizes: Callable[[ConfigFile], bool] | None = None  # fallback if no file name matches
 
 
 @dataclass(frozen=True)
 class FileKind:
-    """A kind of file that --config takes. The functions must not change the file. All but
-    `matches` may raise its error(), and must not quote a value in it."""
+    """A file format that --config accepts. The callbacks must not modify the file. All except
+    `matches` may raise ConfigFile.error()."""
 
-    name: str  # its usual file name
-    matches: Callable[[ConfigFile], object]  # by the content alone; false for any foreign file
-    # A command that prints it inside a container, such as "cat /etc/NAME". It is empty for a kind
-    # that is accepted, but not worth asking for. One that begins with kubectl runs outside.
+    name: str  # conventional file name
+    matches: Callable[[ConfigFile], object]  # detects the format by content alone
+    # A command that prints the file inside a container, such as "cat /etc/NAME". If empty, the
+    # format is accepted but not suggested. kubectl commands run outside the container.
     source: str
-    is_layered: bool = False  # several can be merged, with a later setting winning
+    is_layered: bool = False  # files can be merged; later settings win
 
-    # The settings that must be unique in a cluster, by name. If they are equal in the files of
-    # different nodes, the system has to keep them equal: see Assignment.identity_owner().
+    # Settings that must be unique in a cluster. Duplicates across nodes must be reproduced in the
+    # test: see Assignment.identity_owner().
     identity: Callable[[ConfigFile], Mapping[str, object]] = lambda file: {}
-    # Further settings that show which node a file is for, such as its own host or port. Values that
-    # any node could have, like 0.0.0.0, must be omitted.
+    # Other settings that identify the file's node, such as its host or port. Generic values like
+    # 0.0.0.0 must be omitted.
     address: Callable[[ConfigFile], Mapping[str, object]] = lambda file: {}
-    # The complete member list, or nothing if the file has none or only a list of seeds.
+    # The complete member list. Empty if the file has none, or only seeds.
     members: Callable[[ConfigFile], Sequence[Member]] = lambda file: ()
     includes: Callable[[ConfigFile], Sequence[Include]] = lambda file: ()
 
 
-def _with_values(settings: Mapping[str, object]) -> dict[str, str]:
+def _non_empty(settings: Mapping[str, object]) -> dict[str, str]:
     return {name: str(value) for name, value in settings.items() if value not in (None, "")}
 
 
-def _needs_nodes(files: Sequence[ConfigFile], problem: str) -> UsageError:
+def _ambiguous_files_error(files: Sequence[ConfigFile], problem: str) -> UsageError:
     pairs = zip(LETTERS, files, strict=False)
     form = " ".join(f"--config {quote(f'{letter}:{file.path}')}" for letter, file in pairs)
-    return UsageError(f"{len(files)} files {problem}. Give each its node: {form}")
+    return UsageError(f"{len(files)} files {problem}. Specify a node for each: {form}")
 
 
 def _match_members(
     names: Sequence[Collection[str]], members: Sequence[Collection[str]]
 ) -> list[int]:
-    """Returns the index of the one member that each set of names refers to. Returns [] unless
-    these are all known and distinct."""
-    found = [[i for i, member in enumerate(members) if {*own} & {*member}] for own in names]
+    """Returns the member index for each set of names, or [] unless all match uniquely."""
+    found = [
+        [i for i, member in enumerate(members) if {*name_set} & {*member}] for name_set in names
+    ]
     indexes = [candidates[0] for candidates in found if len(candidates) == 1]
     return indexes if len(set(indexes)) == len(names) else []
 
 
 class Assignment:
-    """The files of each node. Nodes are indexes from 0 here, unless they are names.
+    """Maps nodes to configuration files. Integer node arguments are zero-based indexes.
 
-    The constructor raises UsageError for a foreign file, and where a file's node is unclear."""
+    The constructor raises UsageError if a file is unsupported or its node is ambiguous."""
 
     def __init__(self, files: Sequence[ConfigFile], kinds: Sequence[FileKind]) -> None:
         self._kinds = kinds
         self._files = [file for file in files if kinds and not file.is_empty()]
         self._kind_of = {file.path: self._recognize(file) for file in self._files}
-        self._of_node: list[dict[FileKind, list[ConfigFile]]] = []
+        self._files_by_node: list[dict[FileKind, list[ConfigFile]]] = []
         self._identities: list[dict[str, str]] = []
         self._addresses: list[dict[str, str]] = []
         self._included_paths: set[str] = set()
         self._copies: dict[tuple[ConfigFile, ...], ConfigFile] = {}
-        self._answers: dict[tuple[object, ConfigFile], Any] = {}
+        self._cache: dict[tuple[object, ConfigFile], Any] = {}
 
-        self.members: Sequence[Member] = ()  # in the order of the nodes; empty without a list
+        self.members: Sequence[Member] = ()  # in node order; empty without a member list
         self.highest_node = max((max(file.nodes, default=-1) for file in files), default=-1)
-        # The nodes for which no file is left, so that the last one would be their template.
-        self.borrowers: dict[FileKind, list[int]] = {}
+        # Nodes without their own file, which use the last file as a template.
+        self.nodes_without_file: dict[FileKind, list[int]] = {}
 
-        candidates = [self._attach_parts(node) for node in range(len(LETTERS))]
+        candidates = [self._attach_includes(node) for node in range(len(LETTERS))]
         for file in self._files:
             if not self._kind_of[file.path] and file.path not in self._included_paths:
-                raise foreign.rejection(file, {one.name: one.source for one in kinds if one.source})
+                raise unsupported.rejection(
+                    file, {item.name: item.source for item in kinds if item.source}
+                )
 
-        roots = [[one for one in own if one.path not in self._included_paths] for own in candidates]
-        self._read_members(dict.fromkeys(file for own in roots for file in own))
-        for node, own in enumerate(roots):
+        roots = [
+            [item for item in node_files if item.path not in self._included_paths]
+            for node_files in candidates
+        ]
+        self._read_members(dict.fromkeys(file for node_files in roots for file in node_files))
+        for node, node_files in enumerate(roots):
             self._identities.append({})
             self._addresses.append({})
-            self._of_node.append({kind: self._choose(kind, own, node) for kind in kinds})
+            self._files_by_node.append(
+                {kind: self._choose(kind, node_files, node) for kind in kinds}
+            )
 
-    # ---- for systems ----
+    # ---- queries for adapters ----
 
     def parse(self, kind: FileKind, parser: Callable[[ConfigFile], T]) -> list[T]:
-        """Returns the results for this node's files of a kind, in the order of their layers. A
-        process on no node gets those of the first node.
+        """Parses this node's files of `kind`, in layer order. Outside a node, uses the first
+        node's.
 
-        The files of all other nodes are parsed as well, to record their secrets and changes."""
+        The other nodes' files are also parsed, to record their secrets and changes."""
         results = {file: parser(file) for file in self.all_files(kind)}
         return [results[file] for file in self.files(kind)]
 
     def files(self, kind: FileKind, node: str = NODE) -> list[ConfigFile]:
-        """Returns a node's files of a kind. There is at most one, unless the kind is layered."""
-        return self._of_node[self._index(node)][kind]
+        """Returns a node's files of `kind`: at most one, unless the kind is layered."""
+        return self._files_by_node[self._index(node)][kind]
 
     def layers(self, kind: FileKind) -> list[tuple[ConfigFile, ...]]:
-        """Returns each distinct result of files(), for checks across nodes. None is empty."""
-        layers = (tuple(by_kind[kind]) for by_kind in self._of_node)
+        """Returns each distinct, non-empty result of files(), for checks across nodes."""
+        layers = (tuple(by_kind[kind]) for by_kind in self._files_by_node)
         return list(dict.fromkeys(filter(None, layers)))
 
     def all_files(self, kind: FileKind) -> list[ConfigFile]:
-        """Returns the files of a kind that any node has, without those that they include."""
+        """Returns all nodes' files of `kind`, without included files."""
         return list(dict.fromkeys(file for files in self.layers(kind) for file in files))
 
     def require(self, kind: FileKind) -> None:
-        """Raises UsageError if only other nodes have such a file. It is for check_options() of a
-        system whose nodes could not join them with our defaults."""
+        """Raises UsageError if only other nodes have a file of `kind`. Call it from check_options()
+        if a node with default settings could not join them."""
         if self.layers(kind) and not self.files(kind):
             letter = LETTERS[self._index(NODE)]
             raise UsageError(f"{letter} needs a {kind.name}, too: --config {letter}:FILE")
@@ -154,24 +162,26 @@ class Assignment:
         return self.members[index] if index < len(self.members) else Member()
 
     def identity_owner(self, setting: str, node: str = NODE) -> str:
-        """Returns the first node whose own file has the same value of an identity setting as this
-        node's. That is usually the node itself. It must get the identity of the returned node."""
+        """Returns the first node whose file has the same value for `setting` as `node`'s file,
+        usually `node` itself. The adapter must give `node` the identity of the returned node."""
         value = self._identities[self._index(node)].get(setting)
         owners = zip(NODES, self._identities, strict=False)
-        return next((name for name, own in owners if value and own.get(setting) == value), node)
+        return next(
+            (name for name, identity in owners if value and identity.get(setting) == value), node
+        )
 
     def names_of(self, node: str) -> set[str]:
-        """Returns the names and hosts that a node has in its own files and in the member list."""
+        """Returns a node's names and hosts, from its files and the member list."""
         index = self._index(node)
         values = *self._identities[index].values(), *self._addresses[index].values()
         return {*re.findall(r"[\w.-]+", " ".join([*values, *self.member(node).names]))}
 
-    # ---- for the description ----
+    # ---- queries for the header ----
 
     def nodes_by_file(self) -> dict[str, list[int]]:
-        """Returns the nodes of each file, by its name, including files that others include."""
+        """Returns the nodes that use each file, included files too, by file name."""
         nodes: dict[str, list[int]] = {file.name: [] for file in self._files}
-        for node, by_kind in enumerate(self._of_node):
+        for node, by_kind in enumerate(self._files_by_node):
             pending = [file for files in by_kind.values() for file in files]
             for file in pending:
                 pending += [part for parts in file.parts.values() for part in parts]
@@ -180,7 +190,7 @@ class Assignment:
         return nodes
 
     def equal_identities(self) -> list[tuple[str, list[int]]]:
-        """Returns each identity setting that several nodes share, with these nodes."""
+        """Returns each duplicated identity setting, with the nodes that share it."""
         nodes: dict[tuple[str, str], list[int]] = {}
         for node, identity in enumerate(self._identities):
             for item in identity.items():
@@ -193,17 +203,17 @@ class Assignment:
     def _index(node: str) -> int:
         return NODES.index(node) if node in NODES else 0
 
-    def _ask(self, question: Callable[[ConfigFile], T], file: ConfigFile) -> T:
-        """Calls a function of a FileKind only once for all nodes, since each verb pays for it."""
-        if (question, file) not in self._answers:
-            self._answers[question, file] = question(file)
-        answer: T = self._answers[question, file]
-        return answer
+    def _cached_call(self, function: Callable[[ConfigFile], T], file: ConfigFile) -> T:
+        """Memoizes a FileKind callback, because every verb repeats the assignment."""
+        if (function, file) not in self._cache:
+            self._cache[function, file] = function(file)
+        result: T = self._cache[function, file]
+        return result
 
     def _recognize(self, file: ConfigFile) -> FileKind | None:
-        if foreign.is_deployment(file):
+        if unsupported.is_deployment(file):
             return None
-        foreign.reject_pooler(file)
+        unsupported.reject_pooler(file)
         file.reject_template()
         return next((kind for kind in self._kinds if kind.matches(file)), None)
 
@@ -213,14 +223,15 @@ class Assignment:
         pattern = PurePath(include.path).name
         found = [file for file in others if PurePath(file.path).name == pattern]
         if not found and {*pattern} & {*"*?["}:
-            # A file of another kind, or one with the same line, is no fragment of this one.
+            # Skip files of another kind, and files that have the same include directive.
             return [
                 file
                 for file in others
                 if fnmatchcase(PurePath(file.path).name, pattern)
                 and self._kind_of[file.path] in (kind, None)
-                and not foreign.is_deployment(file)
-                and include.path not in (other.path for other in self._ask(kind.includes, file))
+                and not unsupported.is_deployment(file)
+                and include.path
+                not in (other.path for other in self._cached_call(kind.includes, file))
             ]
 
         if not found and include.recognizes:
@@ -229,29 +240,31 @@ class Assignment:
         near = [file for file in found if PurePath(file.path).is_relative_to(folder)]
         found = [file for file in found if file.nodes] or near or found
         if len(found) > 1:
-            raise _needs_nodes(found, f"could be the {pattern} that {parent.name} includes")
+            raise _ambiguous_files_error(
+                found, f"could be the {pattern} that {parent.name} includes"
+            )
         return found
 
-    def _with_parts(
+    def _with_includes(
         self, kind: FileKind, file: ConfigFile, others: Sequence[ConfigFile]
     ) -> ConfigFile:
-        """Returns a copy of the file with its `parts`."""
+        """Returns a copy of `file` with `parts` filled in."""
         others = [other for other in others if other.path != file.path]
         parts = {}
-        for include in self._ask(kind.includes, file):
+        for include in self._cached_call(kind.includes, file):
             found = self._included(kind, file, include, others)
             self._included_paths.update(part.path for part in found)
-            parts[include.path] = [self._with_parts(kind, part, others) for part in found]
+            parts[include.path] = [self._with_includes(kind, part, others) for part in found]
 
-        # Nodes with the same parts share the copy, so that it is parsed only once.
+        # Nodes with the same includes share the copy, so it is parsed only once.
         key = (file, *(part for found in parts.values() for part in found))
         return self._copies.setdefault(key, replace(file, parts=parts))
 
-    def _attach_parts(self, node: int) -> list[ConfigFile]:
-        """Returns the files that a node may get, each with its parts."""
+    def _attach_includes(self, node: int) -> list[ConfigFile]:
+        """Returns the candidate files for a node, with their includes resolved."""
         files = [file for file in self._files if not file.nodes or node in file.nodes]
         return [
-            self._with_parts(kind, file, files)
+            self._with_includes(kind, file, files)
             for file in files
             if (kind := self._kind_of[file.path]) and file.path not in self._included_paths
         ]
@@ -270,62 +283,75 @@ class Assignment:
     # ---- nodes ----
 
     def _named_nodes(self, kind: FileKind, files: Sequence[ConfigFile]) -> dict[int, ConfigFile]:
-        """Returns those of the files that are each for one node, by that node."""
+        """Returns the node-specific files among `files`, by node."""
         if len(files) < 2:
             return {}
 
-        identities = [_with_values(self._ask(kind.identity, file)) for file in files]
-        own = [
-            _with_values(self._ask(kind.address, file)) | one
-            for file, one in zip(files, identities, strict=True)
+        identities = [_non_empty(self._cached_call(kind.identity, file)) for file in files]
+        all_values = [
+            _non_empty(self._cached_call(kind.address, file)) | item
+            for file, item in zip(files, identities, strict=True)
         ]
         differing = {
-            name for a, b in combinations(own, 2) for name in a.keys() & b if a[name] != b[name]
+            name
+            for a, b in combinations(all_values, 2)
+            for name in a.keys() & b
+            if a[name] != b[name]
         }
         if not differing:
             for a, b in combinations(identities, 2):
                 for name in a.keys() & b:
-                    same = [file for file, one in zip(files, own, strict=True) if name in one]
-                    raise _needs_nodes(same, f"have the same `{name}`, which should be unique")
+                    same = [
+                        file for file, item in zip(files, all_values, strict=True) if name in item
+                    ]
+                    raise _ambiguous_files_error(
+                        same, f"have the same `{name}`, which should be unique"
+                    )
             return {}
 
-        named = [(file, one) for file, one in zip(files, own, strict=True) if differing & {*one}]
-        files, names = [file for file, _ in named], [one.values() for _, one in named]
+        named = [
+            (file, item)
+            for file, item in zip(files, all_values, strict=True)
+            if differing & {*item}
+        ]
+        files, names = [file for file, _ in named], [item.values() for _, item in named]
         if len(files) > len(LETTERS):
             raise UsageError(f"the files are for {len(files)} nodes, and {len(LETTERS)} can run")
-        if not any(all(name in one for _, one in named) for name in differing):
-            raise _needs_nodes(files, "name their nodes in different ways")
+        if not any(all(name in item for _, item in named) for name in differing):
+            raise _ambiguous_files_error(files, "identify their nodes by different settings")
 
-        ours = [(LETTERS[i], str(i + 1), *NODES[i : i + 1]) for i in range(len(files))]
+        default_names = [(LETTERS[i], str(i + 1), *NODES[i : i + 1]) for i in range(len(files))]
         nodes = (
             _match_members(names, [member.names for member in self.members[: len(LETTERS)]])
-            or _match_members(names, ours)
+            or _match_members(names, default_names)
             or range(len(files))
         )
         return dict(zip(nodes, files, strict=True))
 
     def _choose(self, kind: FileKind, roots: Sequence[ConfigFile], node: int) -> list[ConfigFile]:
-        """Returns a node's files of a kind, and records the identity that they give it."""
+        """Returns a node's files of `kind`, and records the identity that they define."""
         files = [file for file in roots if self._kind_of[file.path] is kind]
         scoped = [file for file in files if file.nodes]
         unscoped = [file for file in files if not file.nodes]
         named = self._named_nodes(kind, unscoped)
         self.highest_node = max([self.highest_node, *named])
 
-        own = [named[node]] if node in named else []
+        node_files = [named[node]] if node in named else []
         chosen = named.get(node) or (named[max(named)] if named and not scoped else None)
-        if named and not own and not scoped:
-            self.borrowers.setdefault(kind, []).append(node)
+        if named and not node_files and not scoped:
+            self.nodes_without_file.setdefault(kind, []).append(node)
         layers = [file for file in unscoped if file is chosen or file not in named.values()]
 
         if not kind.is_layered and len(layers) > 1:
-            raise _needs_nodes(unscoped, f"are each a {kind.name}, of which a node has only one")
+            raise _ambiguous_files_error(
+                unscoped, f"are each a {kind.name}, but a node can have only one"
+            )
         if not kind.is_layered and len(scoped) > 1:
             raise scoped[1].error(f"{LETTERS[node]} already has a {kind.name}: {scoped[0].name}")
         if not kind.is_layered and scoped:
-            layers = own = []
+            layers = node_files = []
 
-        for file in *own, *scoped:
-            self._identities[node] |= _with_values(self._ask(kind.identity, file))
-            self._addresses[node] |= _with_values(self._ask(kind.address, file))
+        for file in *node_files, *scoped:
+            self._identities[node] |= _non_empty(self._cached_call(kind.identity, file))
+            self._addresses[node] |= _non_empty(self._cached_call(kind.address, file))
         return layers + scoped

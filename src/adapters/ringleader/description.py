@@ -1,26 +1,19 @@
-"""What is made from the class of a system: its head for ringleader, its help, and a subclass."""
-
-from __future__ import annotations
+"""Generates the header that describes an adapter to the C program."""
 
 import dataclasses
 import inspect
 import math
 import re
 import sys
-import textwrap
-from collections.abc import Callable, Iterable, Iterator, Mapping
-from typing import TYPE_CHECKING
+from collections.abc import Callable, Iterable, Iterator
 
-from ringleader.formats import haproxy
+from ringleader import haproxy
 from ringleader.library import Library
 from ringleader.node import LETTERS
+from ringleader.system import System
 
-if TYPE_CHECKING:
-    from ringleader.system import System
-
-_WIDTH = 100
-_MOST_PORTS = 16  # in the line `# ports:`
-_LONGEST_FAILOVER_S = 3600
+_MAX_PORTS = 16  # in the line `# ports:`
+_MAX_FAILOVER_S = 3600
 _UPGRADE_ACTIONS = ("upgrade", "downgrade")
 _SESSIONS_ADVICE = (
     "Add `on-marked-down shutdown-sessions` to the servers in haproxy.cfg, so that HAProxy closes "
@@ -31,34 +24,8 @@ _PROXY_ADVICE = (
     "(--set kinds=D=proxy)."
 )
 
-_SUBCLASS = '''#!/usr/bin/env python3
-"""ringleader survey -- ./THIS-FILE"""
 
-from ringleader import action
-from ringleader.node import NODE
-from {module} import {name}
-
-
-class My{name}({name}):
-    """Any attribute or method of {name} can be replaced here."""
-
-    title = "My {title}"
-
-    # Settings and options, as on the command line. A whole file is given with --config.
-    settings = {{}}
-
-    @action
-    def greet(self) -> str:
-        """A scenario runs this on a node with `call greet A`."""
-        return f"{{NODE}} runs {{self.version()}}"
-
-
-if __name__ == "__main__":
-    My{name}.main()
-'''
-
-
-def _target_of(action: Callable[..., str]) -> str:
+def target_of(action: Callable[..., str]) -> str:
     """Returns "required", "optional" or "none"."""
     target = inspect.signature(action).parameters.get("target")
     if target is None:
@@ -71,17 +38,18 @@ def _duration(seconds: float) -> str:
 
 
 def whole_seconds(time_s: float) -> str:
-    return f"{min(math.ceil(time_s), _LONGEST_FAILOVER_S)}s"
+    return f"{min(math.ceil(time_s), _MAX_FAILOVER_S)}s"
 
 
 def _checks_replicas(system: System) -> bool:
-    """A built-in read_local() cannot know where the client of a user's subclass writes."""
+    """Returns true if replicas can be checked. A built-in read_local() does not know where a custom
+    client writes."""
     if not system.defines("read_local"):
         return system.defines("check_replication")
 
-    ours = f"{__package__}."
-    is_built_in = system.read_local.__module__.startswith(ours)
-    return not is_built_in or system.client.__module__.startswith(ours)
+    prefix = f"{__package__}."
+    is_built_in = system.read_local.__module__.startswith(prefix)
+    return not is_built_in or system.client.__module__.startswith(prefix)
 
 
 def _driver_name(driver: Library | str) -> str:
@@ -91,18 +59,18 @@ def _driver_name(driver: Library | str) -> str:
 
 
 def _quote(value: str) -> str:
-    """Puts a backslash before what would end a value, or be taken for a placeholder."""
+    """Escapes spaces, backslashes and braces that start no known placeholder."""
     return re.sub(r"[\\ ]|\{(?!(host|hosts(:\d+)?|shared)\})", r"\\\g<0>", value)
 
 
-def _kinds(system: System) -> list[str]:
+def node_kinds(system: System) -> list[str]:
     return [*system.kinds, "proxy"] if system.proxy else list(system.kinds)
 
 
 def _listed_kinds(system: System) -> list[str]:
-    """Returns the default of `--set kinds` that the member list of the user's files implies."""
+    """Returns the default for `--set kinds`, from the member list in the user's files."""
     members = zip(LETTERS, system.config.members, strict=False)
-    return [f"{letter}={one.kind}" for letter, one in members if one.kind in system.kinds]
+    return [f"{letter}={item.kind}" for letter, item in members if item.kind in system.kinds]
 
 
 def _letters(nodes: Iterable[int]) -> str:
@@ -120,7 +88,7 @@ def _config_lines(system: System) -> Iterator[tuple[str, object]]:
     for file in system.config_files:
         if file.is_empty():
             yield "assigned", f"\t{file.name}, which has no settings,"
-    for kind, nodes in config.borrowers.items():
+    for kind, nodes in config.nodes_without_file.items():
         yield "without-file", f"{_letters(nodes)}\t{kind.name}"
     for name, nodes in config.equal_identities():
         yield "same-identity", f"{_letters(nodes)}\t{name}"
@@ -129,8 +97,8 @@ def _config_lines(system: System) -> Iterator[tuple[str, object]]:
     if proxy := system.user_proxy:
         proxy.preview()
         yield "proxy-port", proxy.port
-        yield "proxy-servers", max(len(one.members) for one in proxy.configs)
-        proxy_files = [one.file for one in proxy.configs]
+        yield "proxy-servers", max(len(item.members) for item in proxy.configs)
+        proxy_files = [item.file for item in proxy.configs]
     for file in proxy_files:
         yield "proxy-file", f"{_letters(file.nodes)}\t{file.name}"
 
@@ -143,22 +111,22 @@ def _config_lines(system: System) -> Iterator[tuple[str, object]]:
 
 
 def _ports(system: System) -> str:
-    """An application's localhost leads to these ports, so they include those of its proxy."""
+    """Returns the ports forwarded from an application's localhost, including the proxy's."""
     ports = dict(system.ports)
     if system.user_proxy and system.proxy:
         for config in system.user_proxy.configs:
-            for port in config.cluster_ports()[: _MOST_PORTS - len(ports)]:
+            for port in config.cluster_ports()[: _MAX_PORTS - len(ports)]:
                 ports[port] = system.ports.get(port, "proxy")
     return " ".join(f"{port}={name}" for port, name in ports.items())
 
 
-def _file_kinds(system: System, has_proxy: bool) -> list[str]:
+def file_kinds(system: System, has_proxy: bool) -> list[str]:
     return [kind.name for kind in system.config_kinds] + [haproxy.NAME] * has_proxy
 
 
 def _cluster_lines(system: System) -> dict[str, object]:
     targets = {
-        name: _target_of(action)
+        name: target_of(action)
         for name, action in system.actions().items()
         if system.upgrade_to or name not in _UPGRADE_ACTIONS
     }
@@ -167,15 +135,13 @@ def _cluster_lines(system: System) -> dict[str, object]:
         "system": system.title,
         "interpreter": sys.executable,
         "install": system.install,
-        "config": " ".join(
-            _file_kinds(system, bool(system.user_proxy) and not system.config_files)
-        ),
+        "config": " ".join(file_kinds(system, bool(system.user_proxy) and not system.config_files)),
         "check-options": True,
         "settings": True,
         "nodes": system.nodes,
         "minimum-nodes": system.minimum_nodes,
         "store-nodes": system.store_nodes,
-        "kinds": " ".join([*_kinds(system), *_listed_kinds(system)]),
+        "kinds": " ".join([*node_kinds(system), *_listed_kinds(system)]),
         "voters": " ".join(system.voters),
         "leaders": system.has_many_leaders and "many",
         "quorum": system.quorum_kind,
@@ -209,21 +175,21 @@ def _client_lines(system: System) -> dict[str, object]:
     return {
         "client": _driver_name(system.driver) or "the file's client",
         "client-timeout": system.driver and _duration(system.client_timeout_s),
-        "outside-client": system.has_outside_client,
+        "outside-client": system.has_external_client,
         "replica": _checks_replicas(system),
         "lookup": system.has_lookup,
         "stores-data": not system.stores_data and "no",
     }
 
 
-def _head_lines(system: System) -> Iterator[tuple[str, object]]:
+def _header_lines(system: System) -> Iterator[tuple[str, object]]:
     yield from _cluster_lines(system).items()
     yield from _client_lines(system).items()
-    for case, advice in dataclasses.asdict(system.remedies).items():
+    for case, advice in dataclasses.asdict(system.advice).items():
         yield f"remedy {case.replace('_', '-')}", advice
     if system.proxy:
         yield "remedy app-one-address", _PROXY_ADVICE
-    if system.user_proxy and not all(one.closes_sessions for one in system.user_proxy.configs):
+    if system.user_proxy and not all(item.closes_sessions for item in system.user_proxy.configs):
         yield "remedy proxy-sessions", _SESSIONS_ADVICE
 
     for name, value in system.variables().items():
@@ -234,60 +200,11 @@ def _head_lines(system: System) -> Iterator[tuple[str, object]]:
     yield from _config_lines(system)
 
 
-def head(system: System) -> str:
-    """Returns the lines `# KEY: VALUE` that a system in another language has as comments."""
+def header(system: System) -> str:
+    """Returns the `# KEY: VALUE` lines, which a script adapter has as comments."""
     lines = (
         f"# {key}: {'yes' if value is True else ' '.join(str(value).splitlines())}"
-        for key, value in _head_lines(system)
+        for key, value in _header_lines(system)
         if value
     )
     return "\n".join(dict.fromkeys(lines))
-
-
-def _table(heading: str, rows: Mapping[str, str]) -> str:
-    width = min(max(map(len, rows)) + 6, 32)
-    lines = (
-        textwrap.fill(
-            " ".join(text.split()) or "-",
-            _WIDTH,
-            initial_indent=f"    {name}  ".ljust(width),
-            subsequent_indent=" " * width,
-            break_on_hyphens=False,
-        )
-        for name, text in rows.items()
-    )
-    return "\n".join([heading, *lines])
-
-
-def help_text(system: System) -> str:
-    driver = system.driver if isinstance(system.driver, str) else system.driver.title
-    facts = {
-        "install": system.install,
-        "--config": ", ".join(_file_kinds(system, bool(system.proxy))),
-        "--app gets": " ".join({**system.variables(), **system.cluster_variables()}),
-        "--set kinds": ", ".join(_kinds(system)),
-        "our client": driver and f"{driver}, with a timeout of {system.client_timeout_s:g} s",
-    }
-    options = {
-        f"{option.name}={'|'.join(option.choices) or option.default or '...'}": option.help
-        for option in system.options()
-    }
-    endings = {"none": "", "optional": " [TARGET]", "required": " TARGET"}
-    actions = {
-        name + endings[_target_of(action)]: (inspect.getdoc(action) or "").partition("\n\n")[0]
-        for name, action in system.actions().items()
-    }
-
-    tables = {
-        "In short:": {name: text for name, text in facts.items() if text},
-        "Options, each with its default first:": options,
-        "Actions:": actions,
-    }
-    parts = (_table(heading, rows) for heading, rows in tables.items() if rows)
-    return "\n\n".join([inspect.getdoc(type(system)) or system.title, *parts])
-
-
-def subclass(system: System) -> str:
-    """Returns the file that `ringleader new` writes."""
-    kind = type(system)
-    return _SUBCLASS.format(module=kind.__module__, name=kind.__name__, title=system.title)

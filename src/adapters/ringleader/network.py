@@ -1,4 +1,4 @@
-"""Connections that are kept while all goes well."""
+"""Persistent connections that reconnect after an error."""
 
 import socket
 from collections.abc import Callable, Iterable
@@ -9,11 +9,11 @@ from ringleader.errors import Refused, attempt, failures
 C = TypeVar("C")
 
 
-class Link(Generic[C]):
-    """A connection to one of several hosts: `with link as connection: ...`.
+class Reconnector(Generic[C]):
+    """A cached connection to one of several hosts: `with reconnector as connection: ...`.
 
-    connect(host) opens one, and a failure to do so is raised as Refused. After any exception the
-    connection is closed, and the next of the hosts has its turn."""
+    A failure in connect(host) is raised as Refused. After any exception the connection is closed,
+    and the next use tries the next host."""
 
     def __init__(self, connect: Callable[[str], C], hosts: Iterable[str]) -> None:
         self._connect = connect
@@ -22,7 +22,6 @@ class Link(Generic[C]):
 
     @property
     def host(self) -> str:
-        """The one in use."""
         return self._hosts[0]
 
     def __enter__(self) -> C:
@@ -31,22 +30,22 @@ class Link(Generic[C]):
             try:
                 self._connection = self._connect(host)
             except failures() as error:
-                self.move_on()
+                self.next_host()
                 raise Refused(f"{host}: {error}") from error
         return self._connection
 
     def __exit__(self, kind: type[BaseException] | None, *_: object) -> None:
         if kind:
-            self.move_on()
+            self.next_host()
 
-    def move_on(self) -> None:
+    def next_host(self) -> None:
         if close := getattr(self._connection, "close", None):
             attempt(close)
         self._connection = None
         self._hosts.append(self._hosts.pop(0))
 
 
-def listens(host: str, port: int) -> bool:
+def is_listening(host: str, port: int) -> bool:
     try:
         socket.create_connection((host, port), timeout=1).close()
     except OSError:

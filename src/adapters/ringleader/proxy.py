@@ -1,4 +1,4 @@
-"""HAProxy, which runs on the nodes of the kind `proxy`: with our file, or with the user's."""
+"""Runs HAProxy on `proxy` nodes, with a generated or user-supplied configuration."""
 
 import csv
 import re
@@ -9,26 +9,27 @@ from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
+from ringleader import haproxy
 from ringleader.config import ConfigFile
 from ringleader.errors import UsageError, attempt, wait_until
-from ringleader.formats import haproxy
-from ringleader.formats.haproxy import HaproxyConfig, Line
-from ringleader.membership import began_as, begin_as
+from ringleader.haproxy import HaproxyConfig, Line
+from ringleader.membership import register_as, registered_as
 from ringleader.node import (
+    IS_EXTERNAL_CLIENT,
     LETTERS,
     MEMBERS,
     NODE,
     NODES,
-    OUTSIDE,
     RUN_DIR,
     SHARED_DIR,
-    SHORT,
+    USE_SHORT_TIMEOUTS,
     WAS_READY,
-    Mark,
+    Marker,
     address_of,
     write_lines,
 )
-from ringleader.process import Process, Server, output
+from ringleader.process import Process, run_program
+from ringleader.server import Server
 
 _FILE = RUN_DIR / haproxy.NAME
 _SOCKET = RUN_DIR / "haproxy.sock"
@@ -48,11 +49,13 @@ def _require_haproxy() -> None:
 
 def _server(*options: str, on_start: Callable[[Process], object] | None = None) -> Server:
     command = ["haproxy", "-db", "-f", str(_FILE), *options]
-    return Server(command, restart="always", refusal=r"\[ALERT\][^:]*: (.+)", on_start=on_start)
+    return Server(
+        command, restart="always", config_error=r"\[ALERT\][^:]*: (.+)", on_start=on_start
+    )
 
 
-def _listens(port: int) -> bool:
-    """It looks for the socket, because a connection would reach a member."""
+def _is_listening(port: int) -> bool:
+    """Checks for a listening socket without connecting, which would reach a member."""
     return f":{port:04X} 00000000:0000 0A" in Path("/proc/net/tcp").read_text()
 
 
@@ -61,19 +64,21 @@ class Proxy:
     """Sends clients to the first member that passes a health check."""
 
     port: int
-    check: Sequence[str] = ()  # lines of haproxy.cfg; without any, connecting is enough
-    check_port: int | None = None  # if that is not the port
+    check: Sequence[str] = ()  # haproxy.cfg lines; the default is a TCP connect check
+    check_port: int | None = None  # defaults to `port`
     mode: str = "tcp"
-    # For the user's file: a regular expression for a check that marks a backend as this system's,
-    # whatever the ports of its servers are.
+    # A regular expression that identifies this system's backends in a user's file by their health
+    # check, regardless of port.
     check_pattern: str = ""
     sentinel_port: int | None = None
 
     def run(self) -> int:
         _require_haproxy()
-        begin_as("proxy")
+        register_as("proxy")
 
-        check = f"check port {self.check_port or self.port} inter {500 if SHORT else 2000}"
+        check = (
+            f"check port {self.check_port or self.port} inter {500 if USE_SHORT_TIMEOUTS else 2000}"
+        )
         lines = [
             *_GLOBAL,
             "maxconn 200",
@@ -92,18 +97,18 @@ class Proxy:
         write_lines(_FILE, lines)
         return _server().run()
 
-    def listens(self) -> bool:
-        return _listens(self.port)
+    def is_listening(self) -> bool:
+        return _is_listening(self.port)
 
     def is_ready(self) -> bool:
-        return self.listens()
+        return self.is_listening()
 
 
 class UserProxy:
-    """Runs the files of --config that are a haproxy.cfg, in place of a system's Proxy.
+    """Runs the user's haproxy.cfg files instead of the system's Proxy.
 
-    `names_of` returns the names and hosts by which the user's other files know a node. The
-    constructor raises UsageError."""
+    `names_of` returns a node's names and hosts in the user's other files. The constructor raises
+    UsageError."""
 
     def __init__(
         self,
@@ -133,68 +138,68 @@ class UserProxy:
 
     @property
     def _config(self) -> HaproxyConfig:
-        """That of this node."""
-        own = (one for one in self.configs if NODES.index(NODE) in one.file.nodes)
-        return next(own, None) or next(one for one in self.configs if not one.file.nodes)
+        """Returns this node's configuration."""
+        local = (item for item in self.configs if NODES.index(NODE) in item.file.nodes)
+        return next(local, None) or next(item for item in self.configs if not item.file.nodes)
 
     def preview(self) -> list[list[Line]]:
-        """Returns each file as it would run on any cluster, and records its changes."""
+        """Renders each file for a placeholder cluster, and records the changes."""
         members = {f"127.0.1.{number}": () for number in range(len(LETTERS))}
         return [config.render(members, ()) for config in self.configs]
 
     def validate(self) -> None:
-        """Raises UsageError with HAProxy's message if that rejects a file. It needs no node."""
+        """Raises UsageError if HAProxy rejects a file. Works outside a node."""
         _require_haproxy()
         for config, lines in zip(self.configs, self.preview(), strict=True):
             done = subprocess.run(
                 ["haproxy", "-c", "-f", "/dev/stdin"],
-                input="".join(f"{line}\n" for line in _text_of(lines)),
+                input="".join(f"{line}\n" for line in _render_text(lines)),
                 capture_output=True,
                 text=True,
                 errors="surrogateescape",
             )
             if done.returncode != 0:
-                raise _rejection(config.file, lines, done.stderr)
+                raise _validation_error(config.file, lines, done.stderr)
 
     def run(self) -> int:
         write_lines(_port_file(NODE), [self.port])
-        begin_as("proxy")
+        register_as("proxy")
         members = {address_of(node): {node, *self._names_of(node)} for node in MEMBERS}
-        monitors = [address_of(node) for node in began_as("monitor")]
-        write_lines(_FILE, _text_of(self._config.render(members, monitors)))
+        monitors = [address_of(node) for node in registered_as("monitor")]
+        write_lines(_FILE, _render_text(self._config.render(members, monitors)))
         # Without a limit, HAProxy reserves memory for as many files as the machine allows.
         limit = [] if self._config.has_global("maxconn") else ["-n", "2000"]
         return _server(*limit, on_start=self._require_passing_check).run()
 
-    def listens(self) -> bool:
-        return _listens(self.port)
+    def is_listening(self) -> bool:
+        return _is_listening(self.port)
 
     def is_ready(self) -> bool:
-        """HAProxy takes each server for healthy until its first check. A client that connected so
-        early could stay with a replica, which has nothing to do with a failover."""
-        is_checked = not any(one["check_status"].endswith("INI") for one in _statistics())
-        return is_checked and any(one["status"] in ("UP", "no check") for one in self._servers())
+        """Returns true after the first health checks. Until then HAProxy considers all servers
+        healthy, and a client could get stuck on a replica."""
+        is_checked = not any(item["check_status"].endswith("INI") for item in _statistics())
+        return is_checked and any(item["status"] in ("UP", "no check") for item in self._servers())
 
     def _servers(self) -> list[dict[str, str]]:
-        """Returns the statistics of the servers that can get the writes."""
-        return [one for one in _statistics() if one["# pxname"] in self._config.entry_backends]
+        """Returns the statistics of the servers in the write backends."""
+        return [item for item in _statistics() if item["# pxname"] in self._config.entry_backends]
 
     def _require_passing_check(self, process: Process) -> None:
         """Raises UsageError if the checks fail on all servers of a cluster that has formed."""
 
         def passes() -> bool:
-            return any(re.search(r"OK|^$", one["check_status"]) for one in self._servers())
+            return any(re.search(r"OK|^$", item["check_status"]) for item in self._servers())
 
         def is_over() -> bool:
             return process.poll() is not None or bool(WAS_READY)
 
-        wait_until(lambda: is_over() or all(Mark(f"ready-{node}") for node in MEMBERS))
+        wait_until(lambda: is_over() or all(Marker(f"ready-{node}") for node in MEMBERS))
         timeout_s = 2 * self._config.longest_interval_s() + _CHECK_MARGIN_S
         if wait_until(lambda: is_over() or passes(), timeout_s):
             return
 
         # `last_chk` is empty while a check is in progress.
-        server = max(attempt(self._servers) or [{}], key=lambda one: one.get("last_chk", ""))
+        server = max(attempt(self._servers) or [{}], key=lambda item: item.get("last_chk", ""))
         result = filter(None, map(server.get, ("svname", "check_status", "last_chk")))
         problem = f"the cluster is up, but no server passes its check: {' '.join(result)}"
         process.kill()
@@ -203,7 +208,7 @@ class UserProxy:
 
 
 def _statistics() -> list[dict[str, str]]:
-    """Asks the running HAProxy about each server that is not disabled."""
+    """Returns HAProxy's statistics for each enabled server."""
     with socket.socket(socket.AF_UNIX) as control:
         control.settimeout(5)
         control.connect(str(_SOCKET))
@@ -212,12 +217,12 @@ def _statistics() -> list[dict[str, str]]:
         return [row for row in rows if not row["status"].startswith("MAINT")]
 
 
-def _text_of(lines: Sequence[Line]) -> list[str]:
+def _render_text(lines: Sequence[Line]) -> list[str]:
     return [*_GLOBAL, *(" ".join(line.words) for line in lines)]
 
 
-def _rejection(file: ConfigFile, lines: Sequence[Line], errors: str) -> UsageError:
-    """Returns HAProxy's first complaint, with the line numbers of the user's file."""
+def _validation_error(file: ConfigFile, lines: Sequence[Line], errors: str) -> UsageError:
+    """Returns HAProxy's first error, with the line numbers of the user's file."""
     numbers = dict(enumerate((line.number for line in lines), len(_GLOBAL) + 1))
     alert = re.search(r"\[ALERT\].*? : (?:config : )?(?:parsing )?(.+)", errors)
     message = re.sub(
@@ -225,7 +230,7 @@ def _rejection(file: ConfigFile, lines: Sequence[Line], errors: str) -> UsageErr
         lambda place: f"line {numbers.get(int(place[1]), 1)}" if place[1] else file.name,
         alert[1] if alert else "it gives no reason",
     )
-    version = re.search(r"version ([\d.]+)", output("haproxy", "-v"))
+    version = re.search(r"version ([\d.]+)", run_program("haproxy", "-v"))
     message = re.sub(r"^\[(line \d+)\] ?:", r"\1:", message)
     return file.error(f"HAProxy {version[1] if version else ''} rejects it: {message}")
 
@@ -234,14 +239,14 @@ def _port_file(node: str) -> Path:
     return SHARED_DIR / f"proxy-port-{node}"
 
 
-def port_of(host: str, usual: int) -> int:
-    """Returns the port for a client of this host, which is another if the user's proxy says so."""
+def port_of(host: str, default: int) -> int:
+    """Returns the client port of `host`: `default`, unless the host runs a user's proxy."""
     is_proxy = host in NODES and host not in MEMBERS
-    return int(attempt(_port_file(host).read_text) or usual) if is_proxy else usual
+    return int(attempt(_port_file(host).read_text) or default) if is_proxy else default
 
 
 def proxies() -> list[str]:
-    """Returns the proxies through which this client goes. One beside a member uses none."""
+    """Returns the proxies that this client uses. A client on a member uses none."""
     if NODE in MEMBERS:
         return []
-    return [node for node in began_as("proxy") if OUTSIDE or node == NODE]
+    return [node for node in registered_as("proxy") if IS_EXTERNAL_CLIENT or node == NODE]

@@ -1,6 +1,6 @@
-// Starts the program, which pack.py has put into the page: each run in a worker (worker.js).
+// Runs the program that pack.py embedded in the page, with one worker (worker.js) per run.
 
-// Promises the bytes that pack.py has packed into this element.
+// Returns a promise of the decompressed content of element `id`.
 function unpack(id) {
   const bytes = atob(document.getElementById(id).textContent);
   const packed = new Response(Uint8Array.from(bytes, byte => byte.charCodeAt(0)));
@@ -17,34 +17,35 @@ const prepared = prepare();
 
 // Runs `ringleader WORDS...`.
 //   rows, cols        of the screen
-//   preferred, rests  as if prefer() and rest() had been called before it begins
-//   files             { name: text } that it finds
+//   preferred         initial value for prefer()
+//   paused            initial value for pause()
+//   files             initial files, as { name: text }
 //   frame(frame)      a screen, as src/web/web_display.c writes it
-//   said(text, fd)    it has printed something
+//   printed(text, fd) output of the program
 //   saved(name, bytes)
-//   ended(code, why)  its exit code; or null, and why it broke down.  Not after stop().
+//   ended(code, reason)  the exit code, or null and the crash reason.  Not called after stop().
 export function start(words, {
-  rows = 24, cols = 80, preferred = [], rests = false, files = {}, ...hear
+  rows = 24, cols = 80, preferred = [], paused = false, files = {}, ...handlers
 }) {
-  const options = { rows, cols, preferred, rests, files };
+  const options = { rows, cols, preferred, paused, files };
   let stopped = false, worker = null;
   const stop = () => {
     stopped = true;
     worker?.terminate();
   };
-  const end = (code, why) => {
+  const end = (code, reason) => {
     if (stopped) return;
     stop();
-    hear.ended?.(code, why);
+    handlers.ended?.(code, reason);
   };
-  const tell = (...order) => prepared.then(() => worker?.postMessage(order), () => {});
-  const onMessage = ({ data: [news, ...rest] }) => {
+  const post = (...command) => prepared.then(() => worker?.postMessage(command), () => {});
+  const onMessage = ({ data: [event, ...rest] }) => {
     if (stopped) return;
-    if (news === 'frame') {
-      hear.frame?.(JSON.parse(rest[0]));
-      tell('shown');
-    } else if (news === 'ended') end(...rest);
-    else hear[news]?.(...rest);
+    if (event === 'frame') {
+      handlers.frame?.(JSON.parse(rest[0]));
+      post('shown');
+    } else if (event === 'ended') end(...rest);
+    else handlers[event]?.(...rest);
   };
   prepared.then(({ module, workerUrl }) => {
     if (stopped) return;
@@ -54,11 +55,11 @@ export function start(words, {
     worker.postMessage(['start', module, words, options]);
   }).catch(error => end(null, String(error)));
   return {
-    key: name => tell('key', name), // one of code_names, a character, or ^L
-    click: (row, col) => tell('key', 'Click', row, col),
-    size: (rows, cols) => tell('size', rows, cols),
-    prefer: names => tell('prefer', names), // see page_prefers()
-    rest: rests => tell('rest', rests), // its clock stands, and it does nothing
+    key: name => post('key', name), // one of code_names, a character, or ^L
+    click: (row, col) => post('key', 'Click', row, col),
+    size: (rows, cols) => post('size', rows, cols),
+    prefer: names => post('prefer', names), // see page_prefers()
+    pause: paused => post('pause', paused), // stops the program and its clock
     stop,
   };
 }

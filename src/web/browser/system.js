@@ -1,5 +1,5 @@
-// What the program runs on: the calls of WASI that it makes (a clock, chance, files in memory),
-// and waiting, for which it is unwound.  It needs no page: tests run it in Node.js, too.
+// A minimal WASI runtime (clock, random numbers, in-memory files), and blocking waits through
+// Asyncify.  It does not use the DOM, so tests can run it in Node.js.
 
 const ERRNO = { badf: 8, exist: 20, noent: 44, nosys: 52, spipe: 70 };
 const KIND = { terminal: 2, folder: 3, file: 4 };
@@ -13,7 +13,7 @@ class Exit {
   }
 }
 
-// The program's memory, which may have grown since the last look.
+// Accesses the program's memory through fresh views, because the memory may grow.
 class Memory {
   memory = null;
   bytes = (at, length) => new Uint8Array(this.memory.buffer, at >>> 0, length);
@@ -27,7 +27,7 @@ class Memory {
   }
 }
 
-// The two calls by which the program gets a list of words: its arguments, or its environment.
+// Returns the two WASI calls that pass a string list: the arguments or the environment.
 function listCalls(name, words, memory) {
   const encoded = words.map(word => encoder.encode(word + '\0'));
   return {
@@ -59,20 +59,20 @@ function append(file, bytes) {
   file.length += bytes.length;
 }
 
-// One folder, in which a slash is a letter like any other.
-function fileCalls({ files: given = {}, said, saved }, memory) {
-  const files = new Map(Object.entries(given).map(([name, content]) =>
+// A flat file system, in which a slash is an ordinary character.
+function fileCalls({ files: initial = {}, printed, saved }, memory) {
+  const files = new Map(Object.entries(initial).map(([name, content]) =>
     [name, newFile(encoder.encode(content))]));
-  const terminal = () => ({ kind: KIND.terminal, speech: new TextDecoder() });
+  const terminal = () => ({ kind: KIND.terminal, decoder: new TextDecoder() });
   const open = [terminal(), terminal(), terminal(), { kind: KIND.folder }];
   const nameAt = (at, length) => memory.text(at, length).replace(/^(\.?\/)+|^\.$/, '');
-  const tell = name => saved?.(name, files.get(name).bytes.slice(0, files.get(name).length));
+  const notifySaved = name => saved?.(name, files.get(name).bytes.slice(0, files.get(name).length));
   const stat = (at, kind, length = 0) => {
     memory.bytes(at, 64).fill(0)[16] = kind;
     return memory.put(at + 32, BigInt(length));
   };
   const withOpen = call => (fd, ...rest) => open[fd] ? call(open[fd], ...rest, fd) : ERRNO.badf;
-  // move(handle, bytes, fd) takes or fills one part, and says how much of it
+  // move(handle, bytes, fd) reads or writes one iovec, and returns the byte count
   const inParts = move => withOpen((handle, parts, count, out, fd) => {
     let total = 0;
     for (let at = parts; at < parts + 8 * count; at += 8)
@@ -108,7 +108,7 @@ function fileCalls({ files: given = {}, said, saved }, memory) {
       const from = nameAt(at, length), to = nameAt(toAt, toLength);
       if (!files.has(from)) return ERRNO.noent;
       files.set(to, files.get(from)).delete(from);
-      tell(to);
+      notifySaved(to);
       return 0;
     },
     path_unlink_file: (fd, at, length) => files.delete(nameAt(at, length)) ? 0 : ERRNO.noent,
@@ -124,7 +124,7 @@ function fileCalls({ files: given = {}, said, saved }, memory) {
     }),
     fd_write: inParts((handle, bytes, fd) => {
       if (handle.file) append(handle.file, bytes);
-      else if (bytes.length > 0) said?.(handle.speech.decode(bytes, { stream: true }), fd);
+      else if (bytes.length > 0) printed?.(handle.decoder.decode(bytes, { stream: true }), fd);
       return bytes.length;
     }),
     fd_seek: withOpen((handle, offset, whence, out) => {
@@ -134,7 +134,7 @@ function fileCalls({ files: given = {}, said, saved }, memory) {
     }),
     fd_close: withOpen((handle, fd) => {
       open[fd] = null;
-      if (handle.writes && files.has(handle.name)) tell(handle.name);
+      if (handle.writes && files.has(handle.name)) notifySaved(handle.name);
       return 0;
     }),
   };
@@ -156,12 +156,12 @@ function systemCalls(words, options, memory) {
   return new Proxy(calls, { get: (known, name) => known[name] ?? (() => ERRNO.nosys) });
 }
 
-// Runs `ringleader WORDS...` and gives its exit code.
+// Runs `ringleader WORDS...` and returns its exit code.
 //   module  a WebAssembly.Module
-//   files   { name: text } that are there at the beginning
-//   said(text, fd), saved(name, bytes)  it has printed something; it has written a file
+//   files   initial files, as { name: text }
+//   printed(text, fd), saved(name, bytes)  callbacks for output and for written files
 //   nowMs() its monotonic clock
-//   page(memory)  gives the functions of src/web/page.h; wait(ms) returns a promise
+//   page(memory)  returns the functions of src/web/page.h; wait(ms) returns a promise
 export async function main(module, words, options) {
   const memory = new Memory(), page = options.page(memory);
   let program, waiting = null;

@@ -4,11 +4,12 @@
 import fcntl
 import threading
 
-from ringleader import Role, System
-from ringleader.node import RUN_DIR, SHARED_DIR, Mark
-from ringleader.process import Server, output
+from ringleader import Role, System, main
+from ringleader.node import RUN_DIR, SHARED_DIR, Marker
+from ringleader.process import run_program
+from ringleader.server import Server
 
-LEADS = Mark("leads", RUN_DIR)
+LEADS = Marker("leads", RUN_DIR)
 VERSION = RUN_DIR / "version"  # its server writes this
 MINIMUM_TTL_S = 3
 
@@ -20,19 +21,19 @@ class Releases(System):
     program_names = ("release-server",)
 
     def version(self):
-        return output("release-server", "--version").strip()
+        return run_program("release-server", "--version").strip()
 
     def running_version(self):
         return VERSION.read_text().strip()
 
     def failover_s(self):
-        return int(self.in_force.get("ttl", self.given_settings()["ttl"]))
+        return int(self.effective_settings.get("ttl", self.configured_settings()["ttl"]))
 
-    def given_settings(self):
+    def configured_settings(self):
         return {"ttl": self.overrides.get("ttl", MINIMUM_TTL_S)}
 
     def read_settings(self):
-        return {"ttl": max(int(self.given_settings()["ttl"]), MINIMUM_TTL_S)}
+        return {"ttl": max(int(self.configured_settings()["ttl"]), MINIMUM_TTL_S)}
 
     def start(self):
         threading.Thread(target=self.campaign, daemon=True).start()
@@ -48,4 +49,4 @@ class Releases(System):
         return Role("leader" if LEADS else "follower")
 
 
-Releases.main()
+main(Releases)

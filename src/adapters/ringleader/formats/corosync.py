@@ -6,11 +6,11 @@ from dataclasses import dataclass, field
 from itertools import groupby
 
 from ringleader.assignment import FileKind, Member
-from ringleader.config import ConfigFile, Reason, Rules, own_host
+from ringleader.config import ConfigFile, Reason, Rules, specific_host
 
 Settings = dict[str, str]
 
-DEEPEST_SECTION = 5
+MAX_DEPTH = 5
 
 RULES = Rules(
     replaced={
@@ -19,7 +19,7 @@ RULES = Rules(
         Reason.CERTIFICATE: "quorum.device.net.tls",
         Reason.PROCESS: "logging system",
     },
-    left_out={
+    dropped={
         Reason.ADDRESS: "*addr *.mcastport *.port *.broadcast *.force_ip_version "
         "*.ringnumber totem.nodeid totem.rrp_* totem.netmtu totem.knet_mtu nozzle",
         Reason.CERTIFICATE: "totem.secauth totem.crypto_* totem.key* *.nss_db_dir",
@@ -32,22 +32,22 @@ RULES = Rules(
 
 @dataclass
 class Corosync:
-    """What is kept of a user's file."""
+    """The accepted settings of a user's file."""
 
     settings: Settings = field(default_factory=dict)
-    nodes: list[Settings] = field(default_factory=list)  # the settings of each in the nodelist
-    names: list[str] = field(default_factory=list)  # theirs for these nodes
+    nodes: list[Settings] = field(default_factory=list)  # one per nodelist entry
+    names: list[str] = field(default_factory=list)  # the original node names
 
 
 def _sections(file: ConfigFile) -> list[tuple[str, Settings]]:
-    """Returns each section's own settings, with a prefix such as "totem.interface."."""
+    """Returns each section's prefix, such as "totem.interface.", and its direct settings."""
     sections: list[tuple[str, Settings]] = [("", {})]
     opened = sections.copy()
 
     for number, line in file.lines():
         name, colon, value = line.partition(":")
         prefix, settings = opened[-1]
-        if "{" in name and len(opened) < DEEPEST_SECTION:
+        if "{" in name and len(opened) < MAX_DEPTH:
             sections.append((f"{prefix}{name.partition('{')[0].strip()}.", {}))
             opened.append(sections[-1])
         elif line.startswith("}") and len(opened) > 1:
@@ -65,22 +65,22 @@ def _sections(file: ConfigFile) -> list[tuple[str, Settings]]:
 def read(file: ConfigFile) -> Corosync:
     result = Corosync()
     for prefix, settings in _sections(file):
-        if not file.keeps(prefix.partition(".")[0], None, RULES):
+        if not file.accepts(prefix.partition(".")[0], None, RULES):
             continue
 
         if prefix == "nodelist.node.":
             result.names.append(settings.get("name", settings.get("ring0_addr", "")))
-            result.nodes.append(file.kept(settings, RULES, prefix))
+            result.nodes.append(file.filter(settings, RULES, prefix))
         elif settings.get("linknumber", settings.get("ringnumber", "0")) != "0":
-            file.leave_out("totem.interface (further links)", Reason.ADDRESS)
+            file.mark_dropped("totem.interface (further links)", Reason.ADDRESS)
         else:
-            kept = file.kept(settings, RULES, prefix)
+            kept = file.filter(settings, RULES, prefix)
             result.settings |= {prefix + name: value for name, value in kept.items()}
     return result
 
 
 def lines(settings: Mapping[str, object]) -> Iterator[str]:
-    """Yields the lines of a file. Sections of the same name are told apart as in `node#1`."""
+    """Yields the lines of a file. A suffix such as `node#1` separates same-named sections."""
     for section, names in groupby(sorted(settings), lambda name: name.partition(".")[0]):
         if section in settings:
             yield f"{section}: {settings[section]}"
@@ -91,13 +91,13 @@ def lines(settings: Mapping[str, object]) -> Iterator[str]:
 
 
 def _address(file: ConfigFile) -> dict[str, str]:
-    """Only the files of Corosync 1 and 2 can show their node. Later ones are the same on all."""
+    """Only Corosync 1 and 2 have node-specific files."""
     hosts = (settings.get("bindnetaddr") for _, settings in _sections(file))
-    return {"bindnetaddr": " ".join(filter(None, map(own_host, hosts)))}
+    return {"bindnetaddr": " ".join(filter(None, map(specific_host, hosts)))}
 
 
 def _members(file: ConfigFile) -> list[Member]:
-    """A list of one node is the package's example."""
+    """Ignores a single-node list, which is the package's example."""
     sections = _sections(file)
     count = sum(prefix == "nodelist.node." for prefix, _ in sections)
     has_device = any(prefix == "quorum.device." and settings for prefix, settings in sections)

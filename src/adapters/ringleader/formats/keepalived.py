@@ -1,4 +1,4 @@
-"""Reads keepalived.conf, and fits it to our nodes."""
+"""Parses keepalived.conf and adapts it to the test nodes."""
 
 from __future__ import annotations
 
@@ -11,10 +11,10 @@ from pathlib import PurePath
 from ringleader.assignment import FileKind, Include, Member
 from ringleader.config import ConfigFile, Reason, Rules
 from ringleader.node import IP, PEERS, address_of
-from ringleader.shared.address import INTERFACE, PREFIX_BITS, SERVICE_CHECK, virtual_address
+from ringleader.virtual_ip import INTERFACE, PREFIX_BITS, SERVICE_CHECK, virtual_address
 
 CHECK = f'"{SERVICE_CHECK}"'
-DEEPEST_BLOCK = 10
+MAX_DEPTH = 10
 
 RULES = Rules(
     replaced={
@@ -22,7 +22,7 @@ RULES = Rules(
         Reason.PATH: "vrrp_notify_fifo",
         Reason.PROCESS: "script_user",
     },
-    left_out={
+    dropped={
         Reason.ADDRESS: "static_* virtual_routes virtual_rules track_interface default_interface "
         "linkbeat_* garp_group vrf use_ipvlan native_ipv6 vrrp_mcast_group* mcast_dst_ip",
         Reason.SERVICE: "virtual_server* lvs_* smtp_* notification_email* bfd_instance track_bfd "
@@ -46,12 +46,12 @@ _TOP_BLOCK = re.compile(
     re.MULTILINE,
 )
 _SOURCES = ("unicast_src_ip", "mcast_src_ip")
-_NAME_LISTS = ("group", "track_script", "track_process")  # their lines begin with no keyword
+_NAME_LISTS = ("group", "track_script", "track_process")  # blocks of names, not keywords
 
 
 @dataclass
 class Entry:
-    """A line, with the block that it opens, if any. A whole file is an entry without a name."""
+    """A line and its block, if any. A whole file is an unnamed entry."""
 
     name: str
     value: str = ""
@@ -92,13 +92,13 @@ def _includes(file: ConfigFile) -> list[Include]:
 
 
 def hosts_of(file: ConfigFile) -> list[str]:
-    """Returns the hosts that conditional lines tell apart. "" is any other."""
+    """Returns the hosts named by conditional lines. "" means any other host."""
     hosts = list(dict.fromkeys(re.findall(r"^[ \t]*@\^?(\S+)", file.text, re.MULTILINE)))
     return hosts if len(hosts) > 1 else [*hosts, ""]
 
 
 def _lines(file: ConfigFile, host: str) -> Iterator[tuple[int, str]]:
-    """Yields the lines that count on this host. Included ones have the number of the `include`."""
+    """Yields the lines that apply to `host`. Included lines get the number of the `include`."""
     for number, line in file.lines("#!"):
         if condition := re.fullmatch(r"@(\^?)(\S+)\s*(.*)", line):
             line = condition[3] if (condition[2] == host) != bool(condition[1]) else ""
@@ -123,12 +123,12 @@ def _parse(file: ConfigFile, host: str) -> Entry:
         )
         if line.startswith(("~", "$")):
             raise file.error(
-                "of macros, only $NAME=VALUE is understood; write this one out", number
+                "only $NAME=VALUE macros are supported; expand this one by hand", number
             )
 
         entry = None
         for word in _WORD.findall(line):
-            if word == "{" and blocks[-1] and len(blocks) < DEEPEST_BLOCK:
+            if word == "{" and blocks[-1] and len(blocks) < MAX_DEPTH:
                 blocks.append([])
                 blocks[-2][-1].block, entry = blocks[-1], None
             elif word == "}" and len(blocks) > 1:
@@ -148,33 +148,33 @@ def _parse(file: ConfigFile, host: str) -> Entry:
     return Entry("", block=blocks[0])
 
 
-# ---- fitting ----
+# ---- adapting ----
 
 
-def _fit_lines(file: ConfigFile, parent: Entry, source_ip: str) -> None:
+def _adapt_lines(file: ConfigFile, parent: Entry, source_ip: str) -> None:
     """Makes the changes that depend only on a line's keyword."""
-    ours = {
+    replacement = {
         **dict.fromkeys(_SOURCES, (source_ip, Reason.ADDRESS)),
         "file": (f"/run/track-{PurePath(parent.value).name}", Reason.PATH),
         **({} if file.runs_commands else {"script": (CHECK, Reason.COMMAND)}),
     }
-    parent.block = [entry for entry in parent if file.keeps(entry.name, entry.value, RULES)]
+    parent.block = [entry for entry in parent if file.accepts(entry.name, entry.value, RULES)]
 
     for entry in parent:
-        if entry.name in ours:
-            entry.value, reason = ours[entry.name]
-            file.replace(entry.name, reason)
+        if entry.name in replacement:
+            entry.value, reason = replacement[entry.name]
+            file.mark_replaced(entry.name, reason)
         elif entry.name == "unicast_peer":
             entry.block = [Entry(address_of(peer)) for peer in PEERS] if IP else []
-            file.replace(entry.name, Reason.PEERS)
+            file.mark_replaced(entry.name, Reason.PEERS)
         elif entry.block and entry.name not in _NAME_LISTS:
-            _fit_lines(file, entry, source_ip)
+            _adapt_lines(file, entry, source_ip)
 
 
 def _track_service(file: ConfigFile, root: Entry) -> None:
-    """A sandbox gets no events about processes from the kernel, so a script has to look."""
+    """Replaces process tracking with a script, since a sandbox gets no process events."""
     for tracker in root.all("vrrp_track_process"):
-        file.replace(tracker.name, Reason.COMMAND)
+        file.mark_replaced(tracker.name, Reason.COMMAND)
         tracker.name = "vrrp_script"
         tracker.block = [Entry("script", CHECK), *tracker.all("weight")]
 
@@ -184,37 +184,37 @@ def _track_service(file: ConfigFile, root: Entry) -> None:
 
 
 class _Network:
-    """Puts all instances on our one network, in the same way for all files."""
+    """Maps all instances onto the single test network, consistently across files."""
 
     def __init__(self) -> None:
         self.addresses: dict[object, int] = {}
         self._router_ids: dict[tuple[str, int], str] = {}
 
-    def fit(self, file: ConfigFile, root: Entry) -> None:
-        theirs = [instance.get("virtual_router_id") for instance in instances(root)]
+    def adapt(self, file: ConfigFile, root: Entry) -> None:
+        original = [instance.get("virtual_router_id") for instance in instances(root)]
         for index, instance in enumerate(instances(root)):
             instance.set("interface", INTERFACE)
             for addresses in instance.all("virtual_ipaddress", "virtual_ipaddress_excluded"):
-                file.replace(addresses.name, Reason.ADDRESS)
+                file.mark_replaced(addresses.name, Reason.ADDRESS)
                 if addresses.name == "virtual_ipaddress" and any(":" in a.name for a in addresses):
-                    instance.set("version", 3)  # IPv6 has implied it
-                ours = dict.fromkeys(self._address(line.name) for line in addresses)
-                addresses.block = list(map(Entry, ours))
+                    instance.set("version", 3)  # implied by IPv6
+                replacement = dict.fromkeys(self._address(line.name) for line in addresses)
+                addresses.block = list(map(Entry, replacement))
 
-            if earlier := theirs[:index].count(theirs[index]):  # those were on other networks
-                free = set(map(str, range(1, 256))) - {*theirs, *self._router_ids.values()}
-                key = theirs[index], earlier
+            if earlier := original[:index].count(original[index]):  # same ID on another network
+                free = set(map(str, range(1, 256))) - {*original, *self._router_ids.values()}
+                key = original[index], earlier
                 instance.set(
                     "virtual_router_id", self._router_ids.setdefault(key, min(free, default=""))
                 )
-                file.replace("virtual_router_id", Reason.ADDRESS)
+                file.mark_replaced("virtual_router_id", Reason.ADDRESS)
 
     def _address(self, text: str) -> str:
         try:
-            theirs = ipaddress.ip_address(text.strip('"').partition("/")[0])
+            original = ipaddress.ip_address(text.strip('"').partition("/")[0])
         except ValueError:
             return text  # keepalived skips it with a warning
-        index = self.addresses.setdefault(theirs, len(self.addresses))
+        index = self.addresses.setdefault(original, len(self.addresses))
         return f"{virtual_address(index)}/{PREFIX_BITS}"
 
 
@@ -227,7 +227,9 @@ def _main_instance(root: Entry) -> Entry | None:
     return None
 
 
-def _fitted(file: ConfigFile, host: str, network: _Network, source_ip: str) -> tuple[Entry, Entry]:
+def _adapt_file(
+    file: ConfigFile, host: str, network: _Network, source_ip: str
+) -> tuple[Entry, Entry]:
     root = _parse(file, host)
     names = [instance.value for instance in instances(root)]
     advice = "give included files with --config, too"
@@ -238,38 +240,39 @@ def _fitted(file: ConfigFile, host: str, network: _Network, source_ip: str) -> t
     if len({*names}) < len(names) and any(file.parts.values()):
         raise file.error(
             "a file that its `include` matches repeats a vrrp_instance. If that is the file of "
-            "another node, give each its node, as in --config A:FILE --config B:FILE"
+            "another node, specify a node for each, as in --config A:FILE --config B:FILE"
         )
 
     if not all(file.parts.values()):
-        file.leave_out("include", Reason.PATH)
-    _fit_lines(file, root, source_ip)
+        file.mark_dropped("include", Reason.PATH)
+    _adapt_lines(file, root, source_ip)
     _track_service(file, root)
-    whose = (
+    expected = (
         "the first address of the first node" if network.addresses else "a valid virtual_ipaddress"
     )
-    network.fit(file, root)
+    network.adapt(file, root)
 
     if not (instance := _main_instance(root)):
-        raise file.error(f"no vrrp_instance has {whose}; {advice}")
+        raise file.error(f"no vrrp_instance has {expected}; {advice}")
     return root, instance
 
 
 def read(
     files: Sequence[ConfigFile], source_ip: str
 ) -> dict[ConfigFile, list[tuple[Entry, Entry]]]:
-    """Returns what is made of each file, and the main instance, for each of its hosts_of()."""
+    """Returns the adapted configuration and main instance for each host of each file."""
     network = _Network()
     return {
-        file: [_fitted(file, host, network, source_ip) for host in hosts_of(file)] for file in files
+        file: [_adapt_file(file, host, network, source_ip) for host in hosts_of(file)]
+        for file in files
     }
 
 
-# ---- the kind of file ----
+# ---- file detection ----
 
 
 def _has_blocks(file: ConfigFile) -> bool:
-    """A file may also consist of `include` alone."""
+    """Also matches a file that has only `include` lines."""
     lines = [line for _, line in file.lines("#!")]
     return bool(_TOP_BLOCK.search(file.text)) or all(map(_INCLUDE.match, lines))
 
@@ -283,7 +286,7 @@ def _source(instance: Entry) -> str:
 
 
 def _identity(file: ConfigFile) -> dict[str, str]:
-    """A file with conditional lines has one for each host."""
+    """Returns {} for a file with conditional lines, which has one identity per host."""
     sources = filter(None, map(_source, _first_instances(file)))
     return {SOURCE_IP: next(sources, "")} if len(hosts_of(file)) == 1 else {}
 
@@ -292,7 +295,7 @@ def _address(file: ConfigFile) -> dict[str, str]:
     """The files of a master and of a backup may differ only in the state or the priority."""
     root = _parse(file, hosts_of(file)[0])
     ranks = (
-        f"{one.get('state', 'BACKUP')} {one.get('priority', '100')}" for one in instances(root)
+        f"{item.get('state', 'BACKUP')} {item.get('priority', '100')}" for item in instances(root)
     )
     return {
         "router_id": " ".join(block.get("router_id") for block in root.all("global_defs")),
@@ -302,7 +305,7 @@ def _address(file: ConfigFile) -> dict[str, str]:
 
 
 def _unicast(file: ConfigFile) -> tuple[str, set[str]]:
-    """Returns the own address, if it is given, and the peers of the first instance with any."""
+    """Returns the source address, if any, and the peers of the first unicast instance."""
     for instance in _first_instances(file):
         if peers := {peer.name for block in instance.all("unicast_peer") for peer in block}:
             return _source(instance), peers
@@ -310,16 +313,16 @@ def _unicast(file: ConfigFile) -> tuple[str, set[str]]:
 
 
 def _members(file: ConfigFile) -> list[Member]:
-    """Without the node's own address, it may or may not be among its peers. See count_hosts()."""
-    own, peers = _unicast(file)
-    count = len({own, *peers})
-    return [Member()] * count if own and count > 1 else []
+    """Returns [] without a source address: the node may be among its peers. See count_hosts()."""
+    source, peers = _unicast(file)
+    count = len({source, *peers})
+    return [Member()] * count if source and count > 1 else []
 
 
 def count_hosts(files: Sequence[ConfigFile]) -> int:
-    """Returns how many nodes the unicast_peer blocks of these files show together, or 0."""
-    lists = [(own, peers) for own, peers in map(_unicast, files) if peers]
-    hosts = {host for own, peers in lists for host in (own, *peers)}
+    """Returns the number of nodes in the files' unicast_peer blocks, or 0."""
+    lists = [(source, peers) for source, peers in map(_unicast, files) if peers]
+    hosts = {host for source, peers in lists for host in (source, *peers)}
     return len(hosts - {""} if len(lists) > 1 else hosts)
 
 

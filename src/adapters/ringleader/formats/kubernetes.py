@@ -1,10 +1,11 @@
-"""The scheduler's Pod, and its KubeSchedulerConfiguration."""
+"""Parses the scheduler's Pod manifest and KubeSchedulerConfiguration."""
 
 import re
 
 from ringleader.assignment import FileKind
-from ringleader.config import ConfigFile, Reason, Rules, Tree, own_host, own_name
+from ringleader.config import ConfigFile, Reason, Rules, literal_name, specific_host
 from ringleader.options import parse_flags
+from ringleader.settings import Tree
 
 RULES = Rules(
     replaced={
@@ -12,7 +13,7 @@ RULES = Rules(
         Reason.PATH: "kubeconfig config clientConnection.kubeconfig",
         Reason.ACCESS: "authorization-always-allow-paths",
     },
-    left_out={
+    dropped={
         Reason.ADDRESS: "master address port *BindAddress",
         Reason.SERVICE: "extenders",
         Reason.CERTIFICATE: "tls-* cert-dir *-ca-file requestheader-*",
@@ -25,16 +26,16 @@ RULES = Rules(
 
 
 def _has_kind(file: ConfigFile, kind: str) -> bool:
-    """It must be that of the whole file, which may be JSON, and not that of an embedded one."""
+    """Checks the top-level `kind` of a YAML or JSON file, ignoring embedded objects."""
     start = r'[{,]\s*"kind"' if file.text.lstrip().startswith("{") else "^kind"
     return bool(re.search(rf"""{start}\s*:\s*["']?{kind}\b""", file.text, re.MULTILINE))
 
 
-def kept_configuration(file: ConfigFile) -> Tree:
+def filter_configuration(file: ConfigFile) -> Tree:
     tree = file.yaml()
     if not isinstance(tree.get("leaderElection") or {}, dict):
         raise file.error("expected lines NAME: VALUE under leaderElection")
-    return file.kept(tree, RULES)
+    return file.filter(tree, RULES)
 
 
 def scheduler_flags(file: ConfigFile) -> dict[str, str]:
@@ -55,7 +56,7 @@ POD_FILE = FileKind(
     matches=lambda file: _has_kind(file, "Pod") and "kube-scheduler" in file.text,
     source="kubectl -n kube-system get pod SCHEDULER -o yaml",
     address=lambda file: {
-        "bind-address": own_host(own_name(scheduler_flags(file).get("bind-address")))
+        "bind-address": specific_host(literal_name(scheduler_flags(file).get("bind-address")))
     },
 )
 CONFIGURATION_FILE = FileKind(

@@ -1,4 +1,4 @@
-"""postgresql.conf and pg_hba.conf, and the installation that is to run them."""
+"""Parses postgresql.conf and pg_hba.conf, and locates the PostgreSQL installation."""
 
 import re
 import shutil
@@ -6,12 +6,15 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from pathlib import Path, PurePath
 from typing import Any
 
-from ringleader import Failed, UsageError
+from ringleader import Failed, Library, UsageError
 from ringleader.assignment import FileKind, Include
-from ringleader.config import ConfigFile, Reason, Rules, Tree, own_host
+from ringleader.config import ConfigFile, Reason, Rules, specific_host
 from ringleader.errors import attempt
 from ringleader.node import write_lines
-from ringleader.programs import find_chosen
+from ringleader.programs import find_selected
+from ringleader.settings import Tree
+
+psycopg2 = Library("psycopg2", errors=("Error",))
 
 HBA_LINES = ("local all all trust", "host all all all trust", "host replication all all trust")
 
@@ -22,7 +25,7 @@ RULES = Rules(
         Reason.PROCESS: "shared_buffers log_destination log_line_prefix log_timezone",
         Reason.INSTALLED: "lc_*",
     },
-    left_out={
+    dropped={
         Reason.PEERS: "primary_conninfo primary_slot_name recovery_target*",
         Reason.CERTIFICATE: "ssl ssl_* krb_*",
         Reason.PATH: "include* *_file *_directory dynamic_library_path *_tablespace* log_file*",
@@ -35,8 +38,8 @@ RULES = Rules(
 _QUOTED = r"'((?:[^'\\]|''|\\.)*)'"
 _SETTING = re.compile(rf"([\w.]+)(?:\s*=\s*|\s+)(?:{_QUOTED}\s*|([^#']*))(?:#.*)?")
 _AUTO_FILE = "postgresql.auto.conf"
-# How the names of PostgreSQL's settings begin, and those of its usual extensions.
-_USUAL_NAME = re.compile(
+# Names and prefixes of the settings of PostgreSQL and its common extensions.
+_KNOWN_NAME = re.compile(
     r"(allow|archive|array|authentication|autovacuum|backend|bgwriter|bonjour|bytea|check"
     r"|checkpoint|client|commit|compute|constraint|cpu|cursor|deadlock|debug|dynamic|effective"
     r"|enable|event|extra|from|full|geqo|gin|hash|hot|huge|idle|ignore|io|jit|join|krb|lc|lock|log"
@@ -59,7 +62,7 @@ def program(name: str) -> Path:
         raise Failed("PostgreSQL is missing")
 
     path = Path(server).resolve().with_name(name)
-    if find_chosen("postgres") and not path.with_name("initdb").exists():
+    if find_selected("postgres") and not path.with_name("initdb").exists():
         raise UsageError(f"{path.parent} has postgres, but not PostgreSQL's other programs")
     return path
 
@@ -77,7 +80,7 @@ def write_settings(path: Path, settings: Mapping[str, object]) -> None:
 
 
 def _parse(file: ConfigFile) -> Iterator[tuple[str, str]]:
-    """Backslashes stay in the values, and are written as they were."""
+    """Yields each name and value. Backslashes in values are preserved."""
     for number, line in file.lines():
         if not (match := _SETTING.fullmatch(line)):
             raise file.error("expected NAME = VALUE, as in postgresql.conf", number)
@@ -100,35 +103,37 @@ def includes(file: ConfigFile) -> list[Include]:
     return [Include(path) for path in paths if path]
 
 
-def _with_parts(file: ConfigFile) -> Iterator[tuple[ConfigFile, str, str]]:
+def _with_includes(file: ConfigFile) -> Iterator[tuple[ConfigFile, str, str]]:
     """Yields each setting with its file, in the order in which the server reads them."""
     for name, value in _parse(file):
         yield file, name, value
         parts = file.parts.get(_included_path(name, value), ())
         for part in sorted(parts, key=lambda part: PurePath(part.path).name):
-            yield from _with_parts(part)
+            yield from _with_includes(part)
 
     for part in file.parts.get(_AUTO_FILE, ()):
-        yield from _with_parts(part)
+        yield from _with_includes(part)
 
 
 def settings_in(file: ConfigFile) -> dict[str, str]:
-    """Returns the settings of a file and of those that it includes."""
-    return {name: value for _, name, value in _with_parts(file)}
+    """Returns the settings of a file and its includes."""
+    return {name: value for _, name, value in _with_includes(file)}
 
 
-def kept_with_parts(file: ConfigFile, kept: Callable[[ConfigFile, Tree], Tree]) -> Tree:
-    """Returns what `kept` leaves of them. A change is recorded for the file with the line."""
+def filter_with_includes(
+    file: ConfigFile, filter_settings: Callable[[ConfigFile, Tree], Tree]
+) -> Tree:
+    """Filters a file and its includes. Each change is recorded on the file that has the line."""
     settings: Tree = {}
-    for owner, name, value in _with_parts(file):
+    for owner, name, value in _with_includes(file):
         if owner.parts.get(_included_path(name, value)):
-            owner.replace(name, Reason.PATH)
+            owner.mark_replaced(name, Reason.PATH)
         else:
-            settings |= kept(owner, {name: value})
+            settings |= filter_settings(owner, {name: value})
     return settings
 
 
-# ---- what stays ----
+# ---- filtering ----
 
 
 def libraries_in(value: object) -> list[str]:
@@ -147,45 +152,45 @@ def _installed_libraries(file: ConfigFile, name: str, value: object) -> str:
     libraries = libraries_in(value)
     for library in libraries:
         if not is_installed(library):
-            file.leave_out(f"{name} {library}", Reason.INSTALLED)
+            file.mark_dropped(f"{name} {library}", Reason.INSTALLED)
     return ",".join(filter(is_installed, libraries))
 
 
-def _any_standbys(file: ConfigFile, name: str, value: str) -> str:
-    """Keeps how many standbys must confirm a commit, but not their names."""
+def _wildcard_standbys(file: ConfigFile, name: str, value: str) -> str:
+    """Replaces the standby names with a wildcard, and preserves the required count."""
     count, bracket, _ = value.partition("(")
-    ours = f"{count}(*)" if bracket else "*"
-    if ours != value:
-        file.replace(name, Reason.PEERS)
-    return ours
+    replacement = f"{count}(*)" if bracket else "*"
+    if replacement != value:
+        file.mark_replaced(name, Reason.PEERS)
+    return replacement
 
 
-def kept_parameters(file: ConfigFile, parameters: Mapping[str, Any]) -> Tree:
-    """Returns these settings of PostgreSQL as they can be used here."""
+def filter_parameters(file: ConfigFile, parameters: Mapping[str, Any]) -> Tree:
+    """Returns the PostgreSQL settings, adapted to the test."""
     kept = {}
     for name, value in parameters.items():
         if name.endswith("_preload_libraries"):
             kept[name] = _installed_libraries(file, name, value)
         elif name == "synchronous_standby_names" and value:
-            kept[name] = _any_standbys(file, name, str(value))
+            kept[name] = _wildcard_standbys(file, name, str(value))
         elif name == "archive_command" and value and not file.runs_commands:
-            file.replace(name, Reason.COMMAND)
-            kept[name] = "true"  # without any, WAL piles up, and repmgr refuses a switchover
-        elif file.keeps(name, value, RULES):
+            file.mark_replaced(name, Reason.COMMAND)
+            kept[name] = "true"  # if unset, WAL piles up and repmgr refuses a switchover
+        elif file.accepts(name, value, RULES):
             kept[name] = value
     return kept
 
 
-def kept_server_settings(file: ConfigFile) -> Tree:
-    return kept_with_parts(file, kept_parameters)
+def filter_server_settings(file: ConfigFile) -> Tree:
+    return filter_with_includes(file, filter_parameters)
 
 
-# ---- the two kinds of file ----
+# ---- file detection ----
 
 
 def names_in(file: ConfigFile) -> list[str]:
-    """Returns the name on each line, or "" where the line does not begin like a setting. Other
-    formats have sections, names in capitals, or a plain word with no equals sign."""
+    """Returns the setting name on each line, or "" for lines typical of other formats, such as
+    uppercase names or a plain word without an equals sign. Returns [] for a file with sections."""
     lines = [line for _, line in file.lines()]
     if any(re.fullmatch(r"\[.+]", line) for line in lines):
         return []
@@ -194,17 +199,17 @@ def names_in(file: ConfigFile) -> list[str]:
     return [match[0].lower() if match and not match[0].isupper() else "" for match in matches]
 
 
-def are_mostly(names: Sequence[str], usual: re.Pattern[str]) -> bool:
-    return 0 < len(names) <= 2 * sum(bool(usual.fullmatch(name)) for name in names)
+def are_mostly(names: Sequence[str], pattern: re.Pattern[str]) -> bool:
+    return 0 < len(names) <= 2 * sum(bool(pattern.fullmatch(name)) for name in names)
 
 
 def _is_for_server(file: ConfigFile) -> bool:
     names = names_in(file)
-    return are_mostly(names, _USUAL_NAME) and not {"node_id", "node_name", "conninfo"} & {*names}
+    return are_mostly(names, _KNOWN_NAME) and not {"node_id", "node_name", "conninfo"} & {*names}
 
 
 def _server_includes(file: ConfigFile) -> list[Include]:
-    """The server reads what ALTER SYSTEM has written last, without being told to."""
+    """Adds postgresql.auto.conf, which the server implicitly reads last."""
     if _is_from_alter_system(file):
         return []
     return [*includes(file), Include(_AUTO_FILE, _is_from_alter_system)]
@@ -212,7 +217,7 @@ def _server_includes(file: ConfigFile) -> list[Include]:
 
 def _address(file: ConfigFile) -> dict[str, object]:
     settings = settings_in(file)
-    hosts = map(own_host, re.findall(r"[^\s,]+", settings.get("listen_addresses", "")))
+    hosts = map(specific_host, re.findall(r"[^\s,]+", settings.get("listen_addresses", "")))
     return {
         "listen_addresses": ",".join(filter(None, hosts)),
         **{name: settings.get(name) for name in ("port", "cluster_name")},
@@ -232,5 +237,5 @@ SERVER_FILE = FileKind(
     address=_address,
     includes=_server_includes,
 )
-# It speaks of the user's networks, and is replaced as a whole.
+# Refers to the user's networks, so it is replaced entirely.
 HBA_FILE = FileKind("pg_hba.conf", matches=_is_hba, source="", is_layered=True)

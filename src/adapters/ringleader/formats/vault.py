@@ -1,22 +1,12 @@
-"""The file of a Vault server, in HCL or JSON."""
+"""Parses a Vault server's configuration, in HCL or JSON."""
 
 from collections.abc import Iterable
 from typing import Any
 
 from ringleader.assignment import FileKind
-from ringleader.config import (
-    ConfigFile,
-    Reason,
-    Rules,
-    Tree,
-    flattened,
-    merged,
-    own_host,
-    own_name,
-    seconds,
-)
+from ringleader.config import ConfigFile, Reason, Rules, literal_name, specific_host
 from ringleader.formats.blocks import Bare, Block, has_settings, parse_blocks
-from ringleader.options import typed
+from ringleader.settings import Tree, flatten, merge, parse_value, seconds
 
 RULES = Rules(
     replaced={
@@ -26,7 +16,7 @@ RULES = Rules(
         Reason.CERTIFICATE: "listener.tcp.tls_disable",
         Reason.PROCESS: "disable_mlock",
     },
-    left_out={
+    dropped={
         Reason.ADDRESS: "storage.*_addr storage.*.service_address storage.*.discovery_srv*",
         Reason.SERVICE: "service_registration reporting cloud telemetry.*_addr* "
         "telemetry.circonus* telemetry.stackdriver*",
@@ -41,7 +31,7 @@ RULES = Rules(
 
 NODE_ID = "node_id"
 
-_OWN_NAMES = (
+_DISTINCTIVE_NAMES = (
     r"(ha_)?storage|ha_backend|seal|(api|cluster)_addr|disable_mlock|(max|default)_lease_ttl"
     r"|service_registration|user_lockout|raw_storage_endpoint"
 )
@@ -50,7 +40,7 @@ _COMMON_NAMES = (
     r"|(disable|enable)_\w+|license_path|default_max_request_duration|introspection_endpoint"
     r"|reporting|replication|kms_library|detect_deadlocks|experiments"
 )
-# How the server merges files, unless the later one simply replaces a setting or a whole stanza.
+# Exceptions to Vault's merge rule that a later file replaces a setting or stanza.
 _ADDED = ("listener", "user_lockout")
 _LONGEST = ("max_lease_ttl", "default_lease_ttl", "default_max_request_duration")
 _ON_IN_ANY = (
@@ -61,14 +51,14 @@ _ON_IN_ANY = (
 
 
 def as_tree(value: Any) -> Any:
-    """Merges stanzas of the same name, which JSON may also have in a list."""
+    """Converts a Block to a dictionary. Merges same-named stanzas, also from JSON lists."""
     if isinstance(value, Block):
-        return merged(*({name: as_tree(one)} for name, one in value))
+        return merge(*({name: as_tree(item)} for name, item in value))
     if not isinstance(value, list):
-        return typed(value) if isinstance(value, Bare) else value
+        return parse_value(value) if isinstance(value, Bare) else value
 
-    values = [as_tree(one) for one in value]
-    return merged(*values) if values and all(isinstance(one, dict) for one in values) else values
+    values = [as_tree(item) for item in value]
+    return merge(*values) if values and all(isinstance(item, dict) for item in values) else values
 
 
 def _is_on(value: object) -> bool:
@@ -77,30 +67,30 @@ def _is_on(value: object) -> bool:
 
 def _parse(file: ConfigFile) -> Tree:
     tree: Tree = as_tree(parse_blocks(file))
-    if "backend" in tree:  # its older name
+    if "backend" in tree:  # the old name of `storage`
         tree["storage"] = tree.pop("backend")
     if tree.keys() & {"ha_storage", "ha_backend"}:
         raise file.error("ha_storage cannot be run here, only the storage raft, consul or etcd")
 
     storages = tree.get("storage", {})
     if not isinstance(storages, dict) or not all(
-        isinstance(one, dict) for one in storages.values()
+        isinstance(item, dict) for item in storages.values()
     ):
         raise file.error('expected storage "TYPE" { ... }')
     return tree
 
 
-def kept_settings(file: ConfigFile) -> Tree:
-    return file.kept(_parse(file), RULES)
+def filter_settings(file: ConfigFile) -> Tree:
+    return file.filter(_parse(file), RULES)
 
 
-def layered(trees: Iterable[Tree]) -> Tree:
+def merge_layers(trees: Iterable[Tree]) -> Tree:
     """Merges the settings of several files as the server does."""
     result: Tree = {}
     for tree in trees:
         for name, value in tree.items():
             if name in _ADDED:
-                result = merged(result, {name: value})
+                result = merge(result, {name: value})
             elif name in _LONGEST:
                 result[name] = max(value, result.get(name, value), key=seconds)
             elif name not in _ON_IN_ANY or not _is_on(result.get(name)):
@@ -109,7 +99,7 @@ def layered(trees: Iterable[Tree]) -> Tree:
 
 
 def storage_of(files: Iterable[ConfigFile]) -> str | None:
-    """Returns the type of storage that a node's files give it. Raises unless it can fail over."""
+    """Returns a node's storage type. Raises UsageError if that type cannot fail over."""
     for file in reversed([*files]):
         storages: dict[str, Tree] = _parse(file).get("storage", {})
         if len(storages) > 1:
@@ -126,22 +116,22 @@ def storage_of(files: Iterable[ConfigFile]) -> str | None:
 
 
 def _identity(file: ConfigFile) -> dict[str, str]:
-    return {NODE_ID: own_name(flattened(_parse(file)).get(f"storage.raft.{NODE_ID}"))}
+    return {NODE_ID: literal_name(flatten(_parse(file)).get(f"storage.raft.{NODE_ID}"))}
 
 
 def _address(file: ConfigFile) -> dict[str, str]:
-    """A fragment may add a listener to a node. Whole files for one machine differ in its port."""
+    """Compares listeners only in complete files, because a fragment may just add a listener."""
     tree = _parse(file)
-    address = {name: own_host(tree.get(name)) for name in ("api_addr", "cluster_addr")}
+    address = {name: specific_host(tree.get(name)) for name in ("api_addr", "cluster_addr")}
     if "storage" in tree:
-        listener = str(flattened(tree).get("listener.tcp.address", ""))
-        address |= {"listener": own_host(listener), "port": listener.rpartition(":")[2]}
+        listener = str(flatten(tree).get("listener.tcp.address", ""))
+        address |= {"listener": specific_host(listener), "port": listener.rpartition(":")[2]}
     return address
 
 
 SERVER_FILE = FileKind(
     "vault.hcl",
-    matches=lambda file: has_settings(file, _OWN_NAMES, _COMMON_NAMES),
+    matches=lambda file: has_settings(file, _DISTINCTIVE_NAMES, _COMMON_NAMES),
     source="sh -c 'cat /vault/config/*'",
     is_layered=True,
     identity=_identity,

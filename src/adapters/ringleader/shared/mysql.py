@@ -1,4 +1,4 @@
-"""The MySQL or MariaDB server, alone and in a cluster, and connections to it."""
+"""Base classes and connections for MySQL and MariaDB."""
 
 import os
 import re
@@ -13,14 +13,15 @@ from ringleader import Client, Failed, Library, Option, Refused, System, UsageEr
 from ringleader.assignment import FileKind
 from ringleader.config import ConfigFile, Rules
 from ringleader.errors import attempt, wait_until
-from ringleader.formats.mysql import Setting, as_lines, kept, option_file, parse
-from ringleader.membership import become_spare, end_spare, spare_option
-from ringleader.network import Link
+from ringleader.formats.mysql import Setting, as_lines, filter_setting, option_file, parse
+from ringleader.membership import activate_spare, become_spare, spare_option
+from ringleader.network import Reconnector
 from ringleader.node import NODE, NODE_DIR, RUN_DIR, write_lines
-from ringleader.options import picked
-from ringleader.process import output, raise_refusal, require
-from ringleader.programs import find_chosen
+from ringleader.process import require_program, run_program
+from ringleader.programs import find_selected
 from ringleader.proxy import Proxy, http_check, port_of
+from ringleader.server import raise_config_error
+from ringleader.settings import pick
 from ringleader.shared.health_check import CHECK_PORT
 
 pymysql = Library("pymysql", errors=("Error",), title="PyMySQL")
@@ -33,14 +34,14 @@ OPERATOR_TIMEOUT_S = 120
 DATA = NODE_DIR / "data"
 DEFAULTS = RUN_DIR / "my.cnf"
 SOCKET = RUN_DIR / "mysql.sock"
-AS_ROOT = ["--user=root"] if os.getuid() == 0 else []  # it refuses root unless it is told
-BAD_SETTING = (  # without its value
+AS_ROOT = ["--user=root"] if os.getuid() == 0 else []  # required to run as root
+BAD_SETTING = (  # captures the name, not the value
     r"(unknown variable) '([^=']+)|(Error while setting value) '.*' to '([^']+)'"
     r"|(Unknown suffix) '.*' used for variable '([^']+)'|(Unknown (?:collation|character set))"
 )
-REFUSAL = rf"\[ERROR\] (?:\[\S+\] )*(?:(?:\S+: )?(?:{BAD_SETTING})|(.+))"
+CONFIG_ERROR = rf"\[ERROR\] (?:\[\S+\] )*(?:(?:\S+: )?(?:{BAD_SETTING})|(.+))"
 
-DATABASE = "test"  # of applications
+DATABASE = "test"  # for applications
 TABLE = "ringleader.writes"
 SCHEMA = (
     "flush privileges;",
@@ -52,8 +53,8 @@ SCHEMA = (
     f"use {DATABASE};",
 )
 
-_REFUSING_CODES = (1047, 1290)  # Galera is not ready; the server is read-only
-# What counts already when the data directory is made.
+_REJECTION_CODES = (1047, 1290)  # Galera is not ready; the server is read-only
+# Settings that take effect when the data directory is created.
 _LAYOUT = (
     "lower_case_table_names",
     "innodb_page_size",
@@ -65,7 +66,7 @@ _LAYOUT = (
 
 
 class Session:
-    """A connection as root, who has no password."""
+    """A connection as root, without a password."""
 
     def __init__(self, host: str = NODE, timeout_s: float = CLIENT_TIMEOUT_S) -> None:
         self._node = ""
@@ -87,12 +88,12 @@ class Session:
         try:
             cursor.execute(statement)
         except pymysql.Error as error:
-            kind = Refused if error.args[0] in _REFUSING_CODES else Failed
+            kind = Refused if error.args[0] in _REJECTION_CODES else Failed
             raise kind(error.args[-1]) from error
         return list(cursor.fetchall())
 
     def node(self) -> str:
-        """Behind a proxy, only the server knows who it is."""
+        """Asks the server for its name, since the host may be a proxy."""
         self._node = self._node or self.rows("select @@report_host")[0][0]
         return self._node
 
@@ -106,32 +107,32 @@ class Session:
         return [number for (number,) in self.rows(f"select number from {TABLE}")]
 
 
-def order(statement: str) -> list[Any]:
-    """Runs a statement on this node, and waits as long as an operator would."""
+def admin_query(statement: str) -> list[Any]:
+    """Runs a statement on this node, with a long timeout."""
     with closing(Session(NODE, OPERATOR_TIMEOUT_S)) as server:
         return server.rows(statement)
 
 
-def series_of(version: str) -> tuple[int, ...]:
-    """Returns the first two parts of the server's number in a result of version()."""
+def release_series(version: str) -> tuple[int, ...]:
+    """Returns the major and minor number from a version() string."""
     return tuple(map(int, re.findall(r"\d+", version)[:2]))
 
 
 def create_data(*command: str | Path, reason: str) -> None:
-    """Runs a command that makes a data directory. It may refuse a setting, as the server does."""
+    """Runs a command that creates a data directory. Raises UsageError for a bad setting."""
     try:
-        output(*command, reason=reason)
+        run_program(*command, reason=reason)
     except Failed as error:
-        raise_refusal(BAD_SETTING, str(error))
+        raise_config_error(BAD_SETTING, str(error))
         raise
 
 
 class MariadbClient(Client):
-    """Stays with one of the hosts until a request fails."""
+    """Uses one host until a request fails."""
 
     def __init__(self, hosts: Sequence[str]) -> None:
-        self._link = Link(Session, hosts)
-        self._reader = Link(lambda host: Session(host, READ_TIMEOUT_S), hosts)
+        self._link = Reconnector(Session, hosts)
+        self._reader = Reconnector(lambda host: Session(host, READ_TIMEOUT_S), hosts)
 
     def write(self, number: int) -> str:
         with self._link as server:
@@ -149,8 +150,8 @@ class MariadbClient(Client):
             return server.numbers()
 
 
-class MysqlServers(System):
-    """What does not depend on the kind of replication."""
+class MysqlBase(System):
+    """Base class for all MySQL and MariaDB adapters."""
 
     product = "MariaDB"
     program_names: Sequence[str] = ("mariadbd",)  # the server first
@@ -160,10 +161,11 @@ class MysqlServers(System):
     client_timeout_s = CLIENT_TIMEOUT_S
     has_lookup = True
 
-    rules = Rules()  # beside those for all option files
-    foreign: Mapping[str, str] = {}  # the beginning of a setting's name, and whose it is
+    rules = Rules()  # in addition to the common rules
+    # Maps a setting prefix to the system that it belongs to.
+    other_system_prefixes: Mapping[str, str] = {}
     reported: Sequence[str] = ()
-    cluster_wide: Sequence[str] = ()  # what a node without a file takes from that of another
+    cluster_wide: Sequence[str] = ()  # settings that a node without a file copies from other nodes
     redo_size_name = "innodb_log_file_size"
 
     init = Option("", f"a file of SQL that runs once in the database `{DATABASE}`")
@@ -173,37 +175,41 @@ class MysqlServers(System):
         [kind] = self.config_kinds
         self.program = self.program_names[0]
         self.has_file = bool(self.config.files(kind))
-        self.theirs = [line for lines in self.config.parse(kind, self._kept) for line in lines]
+        self.user_config = [
+            line for lines in self.config.parse(kind, self._filter) for line in lines
+        ]
         if not self.has_file:
-            others = (line for file in self.config.all_files(kind) for line in self._kept(file))
-            self.theirs = [line for line in others if line.name in (*self.cluster_wide, *_LAYOUT)]
+            others = (line for file in self.config.all_files(kind) for line in self._filter(file))
+            self.user_config = [
+                line for line in others if line.name in (*self.cluster_wide, *_LAYOUT)
+            ]
 
-        # Its __version__ is that of the driver for which it can stand in.
+        # PyMySQL's __version__ is that of the driver it emulates.
         release = pymysql.VERSION[:3] if pymysql.is_installed() else ()
         self.driver = f"{pymysql.title} {'.'.join(map(str, release))}".strip()
 
-    def _kept(self, file: ConfigFile) -> list[Setting]:
-        return [one for owner, line in parse(file) for one in self.adapt(owner, line)]
+    def _filter(self, file: ConfigFile) -> list[Setting]:
+        return [item for owner, line in parse(file) for item in self.adapt(owner, line)]
 
     def adapt(self, file: ConfigFile, line: Setting) -> Iterable[Setting]:
-        """Returns what stays of a line of the user's."""
-        for beginning, system in self.foreign.items():
-            if line.name.startswith(beginning):
+        """Returns the accepted form of a line from the user's file."""
+        for prefix, system in self.other_system_prefixes.items():
+            if line.name.startswith(prefix):
                 raise file.error(f"a file with {line.name} is for the system {system}")
-        return kept(file, line, self.rules)
+        return filter_setting(file, line, self.rules)
 
     def version(self) -> str:
-        said = output(self.program, "--no-defaults", "--version")
-        if "MariaDB" in said and self.product != "MariaDB":
-            kind = UsageError if find_chosen(self.program) else Failed
-            raise kind(f"{require(self.program)} is MariaDB's server, not {self.product}'s")
-        return " ".join([self.product, *re.findall(r"Ver ([\d.]+)", said)])
+        text = run_program(self.program, "--no-defaults", "--version")
+        if "MariaDB" in text and self.product != "MariaDB":
+            kind = UsageError if find_selected(self.program) else Failed
+            raise kind(f"{require_program(self.program)} is MariaDB's server, not {self.product}'s")
+        return " ".join([self.product, *re.findall(r"Ver ([\d.]+)", text)])
 
     def running_version(self) -> str:
-        return f"{self.product} {order('select version()')[0][0].partition('-')[0]}"
+        return f"{self.product} {admin_query('select version()')[0][0].partition('-')[0]}"
 
     def check_upgrade(self, old: str, new: str) -> None:
-        if series_of(old) != series_of(new):
+        if release_series(old) != release_series(new):
             raise UsageError(
                 f"{old} to {new} is another release series: that needs mariadb-upgrade on each "
                 "node, or a dump to go back, and not only a restart"
@@ -231,41 +237,42 @@ class MysqlServers(System):
         except OSError as error:
             raise UsageError(f"invalid option init={self.init}: {error.strerror}") from None
 
-    def given(self) -> list[Setting]:
+    def user_settings(self) -> list[Setting]:
         """Returns the user's settings, from the files and the command line."""
-        return [*self.theirs, *as_lines(self.overrides)]
+        return [*self.user_config, *as_lines(self.overrides)]
 
     def layout(self) -> list[Setting]:
-        """Returns those with which the data directory is made."""
-        return [line for line in self.given() if line.name in _LAYOUT]
+        """Returns the user's settings that affect the creation of the data directory."""
+        return [line for line in self.user_settings() if line.name in _LAYOUT]
 
     def write_defaults(self, lines: Iterable[Setting]) -> str:
         """Writes my.cnf, and returns the option that names it."""
         for name in [name for name in os.environ if name.startswith(("MYSQL_", "MARIADB_"))]:
-            del os.environ[name]  # they are meant for another server
+            del os.environ[name]  # intended for another server
 
-        ours = {
-            self.redo_size_name: "8M",  # many clusters may run at once
+        managed = {
+            self.redo_size_name: "8M",  # many clusters may run concurrently
             "innodb_buffer_pool_size": "32M",
-            "innodb_use_native_aio": 0,  # a hung disk would not stop that
+            "innodb_use_native_aio": 0,  # native AIO would bypass a hung disk
             "pid_file": RUN_DIR / "mysql.pid",
             "tmpdir": "/tmp",
             "report_host": NODE,
             "skip_name_resolve": "",
             **({} if self.has_file else {"max_connect_errors": 1_000_000}),
         }
-        write_lines(DEFAULTS, ["[mysqld]", *as_lines(ours), *lines])
+        write_lines(DEFAULTS, ["[mysqld]", *as_lines(managed), *lines])
         return f"--defaults-file={DEFAULTS}"
 
     def command(self, lines: Iterable[Setting], data: Path = DATA) -> list[str]:
-        """Returns the command of a server with these settings."""
+        """Writes my.cnf, and returns the server's command line."""
         return [self.program, self.write_defaults(lines), f"--datadir={data}", self.server_pattern]
 
     def install_mariadb(self, data: Path, script: str = "") -> None:
-        """Makes a data directory with our schema, and runs the script in it."""
+        """Creates a data directory with our schema, and runs `script` in it."""
         schema = RUN_DIR / "schema.sql"
         write_lines(schema, [*SCHEMA, script])
-        prefix = require(self.program).parents[1]  # the script runs the server that it came with
+        # The install script runs the server from its own installation.
+        prefix = require_program(self.program).parents[1]
         name = "mariadb-install-db"
         create_data(
             shutil.which(name, path=f"{prefix}/bin:{prefix}/scripts") or name,
@@ -282,14 +289,17 @@ class MysqlServers(System):
         return [*self.reported, "innodb_flush_log_at_trx_commit", *overridden]
 
     def read_settings(self) -> Mapping[str, object]:
-        return picked(dict(order("show global variables")), self._reported_names())
+        return pick(dict(admin_query("show global variables")), self._reported_names())
 
-    def given_settings(self) -> Mapping[str, object]:
-        return picked({line.name: line.value for line in self.given()}, self._reported_names())
+    def configured_settings(self) -> Mapping[str, object]:
+        return pick(
+            {line.name: line.value for line in self.user_settings()}, self._reported_names()
+        )
 
 
-class MysqlCluster(MysqlServers):
-    """Servers that join their cluster by themselves. start() has to call serve_health_check()."""
+class MysqlCluster(MysqlBase):
+    """Base class for clusters whose servers join automatically. start() must call
+    serve_health_check()."""
 
     proxy = Proxy(PORT, http_check("/"), CHECK_PORT, check_pattern="mysql-check")
     spare = spare_option()
@@ -307,13 +317,13 @@ class MysqlCluster(MysqlServers):
     @action
     def join(self) -> str:
         """Starts the server of this spare."""
-        end_spare()
+        activate_spare()
         if not wait_until(self.has_joined, OPERATOR_TIMEOUT_S, every_s=0.3):
             raise Failed(f"{NODE} has not joined the cluster")
         return f"{NODE} has joined the cluster"
 
     @action
     def leave(self) -> str:
-        """Shuts the server down. The node is a spare then."""
+        """Stops the server, and makes this node a spare."""
         become_spare()
         return f"{NODE} has left the cluster"

@@ -1,4 +1,4 @@
-"""The PostgreSQL server, alone or under a manager, and connections to it."""
+"""Base classes and connections for PostgreSQL."""
 
 import os
 import re
@@ -12,42 +12,41 @@ from functools import cached_property
 from typing import Any
 from urllib.parse import quote
 
-from ringleader import Client, Failed, Library, Option, Refused, Remedies, Role, System, UsageError
+from ringleader import Advice, Client, Failed, Library, Option, Refused, Role, System, UsageError
 from ringleader.client import PrimaryClient
 from ringleader.config import Reason
 from ringleader.errors import attempt
-from ringleader.formats.postgres import HBA_FILE, HBA_LINES, program, write_settings
-from ringleader.network import Link
+from ringleader.formats.postgres import HBA_FILE, HBA_LINES, program, psycopg2, write_settings
+from ringleader.network import Reconnector
 from ringleader.node import (
     MEMBERS,
-    NEAREST,
+    MEMBERS_LOCAL_FIRST,
     NODE,
     NODE_DIR,
     RUN_DIR,
     SHARED_DIR,
-    Mark,
+    Marker,
     node_at,
     write_lines,
 )
-from ringleader.options import picked
-from ringleader.process import Server, not_root, output, raise_refusal
+from ringleader.process import run_program, unprivileged_prefix
 from ringleader.proxy import port_of, proxies
-
-psycopg2 = Library("psycopg2", errors=("Error",))
+from ringleader.server import Server, raise_config_error
+from ringleader.settings import pick
 
 PORT = 5432
 DATA = NODE_DIR / "data"
-SETTINGS_FILE = RUN_DIR / "postgresql.conf"  # outside the data, which standbys copy
+SETTINGS_FILE = RUN_DIR / "postgresql.conf"  # outside DATA, which standbys copy
 OPERATOR_TIMEOUT_S = 10
 APPLY_DELAY = "recovery_min_apply_delay"
-REFUSAL = (  # without the value of a setting
+CONFIG_ERROR = (  # captures the name, not the value
     r'(?:FATAL|LOG):  (?:((?:unrecognized configuration|invalid value for) parameter "[^"]+")'
     r'|(parameter "[^"]+" (?:requires|cannot).+)|.* is (outside the valid range for .+))'
     r"|FATAL:  (?!the database system|terminating)(.+)"
 )
 REPORTED_PARAMETERS = ("synchronous_commit", "synchronous_standby_names", "fsync")
 
-# What marks a backend of the user's haproxy.cfg as PostgreSQL's; 6432 is the port of PgBouncer.
+# Identifies a PostgreSQL backend in the user's haproxy.cfg. 6432 is PgBouncer's port.
 PROXY_CHECK = r"pgsql-check|:6432\b|(httpchk|uri) .*/(primary|master|leader|read-|replica)"
 
 TABLE = "ringleader.writes"
@@ -59,12 +58,12 @@ _ROLE_QUERY = """
         else ('x' || left(pg_walfile_name(pg_current_wal_lsn()), 8))::bit(32)::int end
     from (select) as one left join pg_stat_wal_receiver on status = 'streaming'"""
 
-_COMPLETE = Mark("postgres-complete")
+_COMPLETE = Marker("postgres-complete")
 
 
 class Session:
-    """A connection. The timeout is the client's, because a commit that the server cancels succeeds
-    without its standby. Connecting may take half of it."""
+    """A connection with a client-side timeout, because a commit that the server cancels succeeds
+    without its standby. Connecting may take half of the timeout."""
 
     def __init__(
         self, host: str, timeout_s: float = 2, user: str = "postgres", database: str = "postgres"
@@ -98,7 +97,7 @@ class Session:
         return next((row[0] for row in self.rows(statement, *values)), None)
 
     def role(self) -> Role:
-        """The term is the timeline ID. A standby follows the node from which it streams."""
+        """Returns the server's role. The term is the timeline ID; the leader is the WAL sender."""
         [(is_standby, sender, timeline)] = self.rows(_ROLE_QUERY)
         if not is_standby:
             return Role("leader", timeline)
@@ -111,7 +110,7 @@ class Session:
 
     @cached_property
     def _node(self) -> str | None:
-        """Behind a proxy, only the server knows who it is."""
+        """Asks the server for its address, since the host may be a proxy."""
         return node_at(self.value("select host(inet_server_addr())"))
 
     def node(self) -> str | None:
@@ -134,7 +133,7 @@ class Session:
 
 def unprivileged(name: str) -> list[str]:
     """Returns the command for one of PostgreSQL's programs, most of which refuse root."""
-    return [*not_root(), str(program(name))]
+    return [*unprivileged_prefix(), str(program(name))]
 
 
 def psql_command() -> list[str]:
@@ -144,7 +143,7 @@ def psql_command() -> list[str]:
 def psql(*arguments: str, script: str = "") -> None:
     """Runs psql on this node's server."""
     command = [*psql_command(), f"--host={RUN_DIR}", "--username=postgres", *arguments]
-    output(*command, input=script, reason="ERROR")
+    run_program(*command, input=script, reason="ERROR")
 
 
 def create_login(role: str, database: str) -> None:
@@ -158,29 +157,34 @@ def create_login(role: str, database: str) -> None:
 
 
 def check_parameters(parameters: Mapping[str, object]) -> None:
-    """Raises UsageError with the server's words if it would refuse them."""
+    """Raises UsageError with the server's message if it rejects `parameters`."""
     write_settings(SETTINGS_FILE, parameters)
-    SETTINGS_FILE.with_name("postgresql.auto.conf").touch()  # or its first line would miss that
+    # Otherwise the first output line is about this missing file.
+    SETTINGS_FILE.with_name("postgresql.auto.conf").touch()
     try:
-        output(*unprivileged("postgres"), "-D", SETTINGS_FILE.parent, "-C", "port", reason="LOG:")
+        run_program(
+            *unprivileged("postgres"), "-D", SETTINGS_FILE.parent, "-C", "port", reason="LOG:"
+        )
     except Failed as error:
-        raise_refusal(REFUSAL, str(error))
+        raise_config_error(CONFIG_ERROR, str(error))
         raise UsageError(str(error).split(":  ", 1)[-1].partition(" in file ")[0]) from None
 
 
-def release_of(product: str, version: str) -> list[str]:
-    """Returns the parts of one product's number in a result of version()."""
-    return [part for one in re.findall(rf"{product} ([\d.]+)", version) for part in one.split(".")]
+def version_parts(product: str, version: str) -> list[str]:
+    """Returns the components of `product`'s version in a version() string."""
+    return [
+        part for item in re.findall(rf"{product} ([\d.]+)", version) for part in item.split(".")
+    ]
 
 
 def remove_stale_lock() -> None:
-    """After a power loss, the pid in it may be that of another process."""
+    """Removes postmaster.pid, whose PID may belong to another process after a power loss."""
     attempt((DATA / "postmaster.pid").unlink)
 
 
-def _head_of_cascade(sender: str | None) -> str | None:
-    """Notes from whom this node streams, and returns the first node of that chain. The notes are
-    files, because a question over a cut link would delay the role."""
+def _cascade_root(sender: str | None) -> str | None:
+    """Records this node's upstream, and returns the root of the replication chain. Uses shared
+    files, because a query over a cut link would delay the role report."""
 
     def sender_of(node: str) -> str | None:
         return (attempt((SHARED_DIR / f"sender-of-{node}").read_text) or "").strip() or None
@@ -192,8 +196,8 @@ def _head_of_cascade(sender: str | None) -> str | None:
     return sender
 
 
-class PostgresServers(System):
-    """What does not depend on who decides on a failover."""
+class PostgresBase(System):
+    """Base class for all PostgreSQL adapters."""
 
     libraries: Sequence[Library] = (psycopg2,)
     program_names: Sequence[str] = ("postgres",)
@@ -203,7 +207,7 @@ class PostgresServers(System):
     ports: Mapping[int, str] = {PORT: "postgres"}
     server_pattern = "bin/postgres -D"
     stop_signal = "SIGINT"
-    remedies = Remedies(
+    advice = Advice(
         lost_on_restart="turn on `synchronous_commit` [synchronous_commit=off]; "
         "turn on `fsync` [fsync=off]",
         app_blocked="Set tcp_user_timeout and connect_timeout. Without libpq, set the driver's "
@@ -221,23 +225,23 @@ class PostgresServers(System):
         if self.init and not os.path.isfile(self.init):
             raise UsageError(f"invalid option init={self.init}: there is no such file")
         self.init_flags = [f"--file={os.path.abspath(self.init)}"] if self.init else []
-        # Small ones make a quick start, but change how far a standby may fall behind.
+        # Small segments start faster, but change how far a standby may lag.
         self.wal_segment_mb = 16 if self.config_files else 1
-        self.local = Link(self.connect, ["127.0.0.1"])
+        self.local = Reconnector(self.connect, ["127.0.0.1"])
         for file in self.config.all_files(HBA_FILE):
-            file.replace("all lines", Reason.ACCESS)
+            file.mark_replaced("all lines", Reason.ACCESS)
 
         for name in [name for name in os.environ if name.startswith(("PG", "PATRONI_", "ETCD_"))]:
-            del os.environ[name]  # they are meant for other servers
+            del os.environ[name]  # intended for other servers
 
     def version(self) -> str:
-        return f"PostgreSQL {output(program('postgres'), '--version').split()[2]}"
+        return f"PostgreSQL {run_program(program('postgres'), '--version').split()[2]}"
 
     def running_version(self) -> str:
-        return f"PostgreSQL {self.order().value('show server_version').split()[0]}"
+        return f"PostgreSQL {self.admin_session().value('show server_version').split()[0]}"
 
     def check_upgrade(self, old: str, new: str) -> None:
-        before, after = (release_of("PostgreSQL", version)[0] for version in (old, new))
+        before, after = (version_parts("PostgreSQL", version)[0] for version in (old, new))
         if before != after:
             raise UsageError(
                 f"PostgreSQL {after} can neither open the data of {before} nor stream its WAL: a "
@@ -262,74 +266,80 @@ class PostgresServers(System):
             "POSTGRES_PORT": str(port),
         }
 
-    # ---- a server that no manager starts ----
+    # ---- starting without a manager ----
 
-    def fill(self) -> None:
-        """Runs once on a new database. It listens on no port yet, so no client sees half of it."""
+    def initialize_database(self) -> None:
+        """Creates the schema in a new database, before the server accepts TCP clients."""
         psql(f"--command={SCHEMA}", *self.init_flags)
 
     def create_data(self) -> None:
-        """The folder gets its name last, so a start that is interrupted begins anew."""
-        draft = NODE_DIR / "draft"
-        shutil.rmtree(draft, ignore_errors=True)
+        """Creates the data directory. Renames it last, so an interrupted start begins again."""
+        staging = NODE_DIR / "draft"
+        shutil.rmtree(staging, ignore_errors=True)
         flags = (
             "--no-sync",
             "--no-locale",
             "--encoding=UTF8",
             f"--wal-segsize={self.wal_segment_mb}",
         )
-        output(*unprivileged("initdb"), *flags, "--username=postgres", draft, reason="error")
-        write_lines(draft / "pg_hba.conf", HBA_LINES)
+        run_program(*unprivileged("initdb"), *flags, "--username=postgres", staging, reason="error")
+        write_lines(staging / "pg_hba.conf", HBA_LINES)
 
-        pg_ctl = [*unprivileged("pg_ctl"), f"--pgdata={draft}"]
-        output(*pg_ctl, "start", f"--log={os.devnull}", "-o", f"-F -h '' -k {RUN_DIR}")
+        pg_ctl = [*unprivileged("pg_ctl"), f"--pgdata={staging}"]
+        run_program(*pg_ctl, "start", f"--log={os.devnull}", "-o", f"-F -h '' -k {RUN_DIR}")
         try:
-            self.fill()
+            self.initialize_database()
         finally:
-            output(*pg_ctl, "stop")
+            run_program(*pg_ctl, "stop")
 
-        with (draft / "postgresql.conf").open("a") as file:
+        with (staging / "postgresql.conf").open("a") as file:
             print(f"include '{SETTINGS_FILE}'", file=file)
-        draft.rename(DATA)
+        staging.rename(DATA)
 
     def server(self, parameters: Mapping[str, object]) -> Server:
-        """It is stopped by a fast shutdown, as by Debian's unit."""
-        ties = {"listen_addresses": "0.0.0.0", "port": PORT, "unix_socket_directories": RUN_DIR}
-        write_settings(SETTINGS_FILE, {**parameters, **ties})
+        """Returns the Server. It stops with a fast shutdown, as under Debian's unit."""
+        node_settings = {
+            "listen_addresses": "0.0.0.0",
+            "port": PORT,
+            "unix_socket_directories": RUN_DIR,
+        }
+        write_settings(SETTINGS_FILE, {**parameters, **node_settings})
         remove_stale_lock()
         command = [*unprivileged("postgres"), "-D", str(DATA)]
-        return Server(command, stop_signal=signal.SIGINT, refusal=REFUSAL)
+        return Server(command, stop_signal=signal.SIGINT, config_error=CONFIG_ERROR)
 
     # ---- connections ----
 
     def connect(self, host: str) -> Session:
         return Session(host, self.client_timeout_s, self.superuser)
 
-    def order(self, host: str = NODE, database: str = "postgres") -> Session:
-        """Is like connect(), but waits as long as an operator would."""
+    def admin_session(self, host: str = NODE, database: str = "postgres") -> Session:
+        """Connects with a long timeout."""
         return Session(host, OPERATOR_TIMEOUT_S, self.superuser, database)
 
     def client(self) -> Client:
-        return PrimaryClient(self.connect, (self.proxy and proxies()) or NEAREST)
+        return PrimaryClient(self.connect, (self.proxy and proxies()) or MEMBERS_LOCAL_FIRST)
 
     def role(self) -> Role:
         with self.local as session:
             return session.role()
 
-    def read_parameters(self, *further: str) -> dict[str, object]:
-        session = self.order()
-        names = *REPORTED_PARAMETERS, *further
+    def read_parameters(self, *extra_names: str) -> dict[str, object]:
+        session = self.admin_session()
+        names = *REPORTED_PARAMETERS, *extra_names
         values = {name: session.value("select current_setting(%s, true)", name) for name in names}
         return {name: value for name, value in values.items() if value}
 
     @staticmethod
-    def given_parameters(parameters: Mapping[str, object], *further: str) -> dict[str, object]:
-        """Returns those that read_parameters() asks for."""
-        given = picked(parameters, [*REPORTED_PARAMETERS, *further])
-        return {name: value for name, value in given.items() if value != ""}
+    def configured_parameters(
+        parameters: Mapping[str, object], *extra_names: str
+    ) -> dict[str, object]:
+        """Returns the subset of `parameters` that read_parameters() queries."""
+        configured = pick(parameters, [*REPORTED_PARAMETERS, *extra_names])
+        return {name: value for name, value in configured.items() if value != ""}
 
 
-class PostgresCluster(PostgresServers):
+class PostgresCluster(PostgresBase):
     """A primary and its standbys."""
 
     kinds = ("witness",)
@@ -343,7 +353,7 @@ class PostgresCluster(PostgresServers):
 
     @abstractmethod
     def is_complete(self) -> bool:
-        """Tells whether the whole cluster has started. It is enough that one node says so once."""
+        """Returns true if the whole cluster has started. One true result on any node suffices."""
 
     def can_fail_over(self) -> bool:
         if not _COMPLETE and NODE in MEMBERS and self.is_complete():
@@ -352,7 +362,7 @@ class PostgresCluster(PostgresServers):
 
     def role(self) -> Role:
         role = super().role()
-        return replace(role, leader=_head_of_cascade(role.leader))
+        return replace(role, leader=_cascade_root(role.leader))
 
     def read_local(self) -> Iterable[int]:
-        return self.order().numbers()
+        return self.admin_session().numbers()

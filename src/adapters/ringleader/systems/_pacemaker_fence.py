@@ -1,10 +1,10 @@
-"""The fence agent that replaces all of the user's. Pacemaker gives it lines NAME=VALUE."""
+"""A fence agent that replaces the user's agents. Reads NAME=VALUE lines from Pacemaker."""
 
 import sys
 import time
 
-from ringleader.config import seconds
 from ringleader.node import fence
+from ringleader.settings import seconds
 
 METADATA = """<resource-agent name="fence_ringleader">
   <parameters><parameter name="port"/><parameter name="delay"/></parameters>
@@ -16,14 +16,14 @@ METADATA = """<resource-agent name="fence_ringleader">
 
 
 def main() -> None:
-    given = dict(line.strip().partition("=")[::2] for line in sys.stdin)
-    action = given["action"]
+    arguments = dict(line.strip().partition("=")[::2] for line in sys.stdin)
+    action = arguments["action"]
     if action == "metadata":
         print(METADATA)
     elif action != "monitor":
         if action != "on":
-            time.sleep(seconds(given.get("delay")))
-        fence(action, given["nodename"])
+            time.sleep(seconds(arguments.get("delay")))
+        fence(action, arguments["nodename"])
 
 
 if __name__ == "__main__":

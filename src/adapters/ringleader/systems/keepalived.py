@@ -1,4 +1,4 @@
-"""keepalived."""
+"""Adapter for keepalived."""
 
 import json
 import os
@@ -12,9 +12,9 @@ import time
 from collections.abc import Mapping, Sequence
 from functools import cached_property
 
-from ringleader import Cost, Failed, Remedies, Role, UsageError
+from ringleader import Advice, Cost, Failed, Role, UsageError, virtual_ip
 from ringleader.assignment import Member
-from ringleader.config import ConfigFile, Reason, seconds
+from ringleader.config import ConfigFile, Reason
 from ringleader.errors import wait_until
 from ringleader.formats.keepalived import (
     KEEPALIVED_FILE,
@@ -31,39 +31,41 @@ from ringleader.node import (
     NODES,
     NUMBER,
     RUN_DIR,
-    SHORT,
-    Mark,
+    USE_SHORT_TIMEOUTS,
+    Marker,
     address_of,
     log,
     write_lines,
 )
-from ringleader.options import picked
-from ringleader.process import Server, has_exited, output, run_manager, server_pid
-from ringleader.shared import address
-from ringleader.shared.address import MovingAddress, has_address
-from ringleader.shared.address_service import ADDRESS
+from ringleader.process import run_program
+from ringleader.server import Server, has_exited, run_manager, server_pid
+from ringleader.settings import pick, seconds
+from ringleader.shared.virtual_ip_system import APP_BLOCKED, APP_OLD_PRIMARY, VirtualIpSystem
+from ringleader.virtual_ip import has_address
+from ringleader.virtual_ip_service import ADDRESS
 
 VRRP, VRRP_GROUP = 112, "224.0.0.18"
 ROUTER_ID_AT = 21  # the second byte after the IP header
 
 FILE = NODE_DIR / "keepalived.conf"
 STATE_CHANGES = RUN_DIR / "state-changes"  # a FIFO
-IN_FAULT = Mark("in-fault", RUN_DIR)
-HAS_STATE = Mark("has-state", RUN_DIR)  # keepalived has accepted its file
-FIRST_RUNS = Mark("first-runs")
+IN_FAULT = Marker("in-fault", RUN_DIR)
+HAS_STATE = Marker("has-state", RUN_DIR)  # keepalived has accepted its file
+FIRST_NODE_RUNNING = Marker("first-runs")
 
-# Only root may call setgroups(). If that fails, keepalived takes a script for passed without
-# running it. uid_wrapper lets the call succeed.
+# Only root may call setgroups(). If the call fails, keepalived counts a script as passed without
+# running it. uid_wrapper makes the call succeed.
 AS_ROOT = ["env", "LD_PRELOAD=libuid_wrapper.so", "UID_WRAPPER=1", "UID_WRAPPER_ROOT=1"]
 COMMAND = [*AS_ROOT, f"TMPDIR={RUN_DIR}", "keepalived", f"--use-file={FILE}"]
 FOREGROUND = [*COMMAND, "--dont-fork", "--vrrp", "--log-console", "--no-syslog"]
 
-# It runs on after most mistakes. This is the line before it gives up, without its time.
-REFUSAL = r"\d{4}: (.+)\n(?:.*Stopp.*\n)*.*exited with permanent error"
+# keepalived tolerates most errors. Captures the last line before a fatal exit, without its
+# timestamp.
+CONFIG_ERROR = r"\d{4}: (.+)\n(?:.*Stopp.*\n)*.*exited with permanent error"
 
 DEFAULT_FILE = f"""
 vrrp_script service_runs {{
-    script "{address.SERVICE_CHECK}"
+    script "{virtual_ip.SERVICE_CHECK}"
     interval 1
     fall 2
 }}
@@ -76,7 +78,7 @@ vrrp_instance service {{
 }}
 """
 
-# The names in keepalived's JSON, by those in its file.
+# Maps configuration keywords to keys in keepalived's JSON dump.
 REPORTED = {
     "vrrp_instance": "iname",
     "virtual_router_id": "vrid",
@@ -95,10 +97,10 @@ class Adverts:
     def __init__(self, router_id: str, interval_s: float) -> None:
         self._router_id = router_id
         self._interval_s = interval_s
-        self._sender, self._heard_s = "", 0.0
+        self._sender, self._received_s = "", 0.0
         self._socket = socket.socket(type=socket.SOCK_RAW, proto=VRRP)
 
-        interface = socket.if_nametoindex(address.INTERFACE)
+        interface = socket.if_nametoindex(virtual_ip.INTERFACE)
         group = struct.pack("4s4xi", socket.inet_aton(VRRP_GROUP), interface)
         self._socket.setsockopt(socket.IPPROTO_IP, socket.IP_ADD_MEMBERSHIP, group)
 
@@ -106,33 +108,34 @@ class Adverts:
         while select.select([self._socket], [], [], 0)[0]:
             packet, (sender, _) = self._socket.recvfrom(64)
             if str(packet[ROUTER_ID_AT]) == self._router_id:
-                self._sender, self._heard_s = sender, time.monotonic()
-        return self._sender if time.monotonic() - self._heard_s < 3 * self._interval_s else None
+                self._sender, self._received_s = sender, time.monotonic()
+        return self._sender if time.monotonic() - self._received_s < 3 * self._interval_s else None
 
 
-class Keepalived(MovingAddress):
+class Keepalived(VirtualIpSystem):
     """keepalived moves an address to the live node with the highest priority, at first A. There is
     no quorum, so each side of a partition gets a leader. There is no switchover.
 
-    Nothing is stored. A small service on the address stands for HAProxy or the like, and answers
-    with the name of its node. It is what `stop-server` and `crash-server` end. If keepalived alone
-    is killed, the address and the service stay. Without a file, a track_script checks the service.
+    Nothing is stored. A small service on the address stands in for HAProxy, and replies with the
+    name of its node. `stop-server` and `crash-server` target this service. If keepalived alone is
+    killed, the address and the service stay. Without a file, a track_script checks the service.
 
         ringleader survey keepalived --config lb1.conf --config lb2.conf
         ringleader -- keepalived nopreempt advert_int=2 vrrp_garp_master_refresh=5 C:priority=210
 
     There are as many nodes as unicast_peer shows, or else as there are files, and at least two.
     Files that differ in state, priority, router_id or unicast addresses go to one node each, the
-    first to A. A further node gets the last with `state BACKUP` and a priority that is less by
-    one; say `A,B:FILE` if it is the same on both. A file that `include` names counts if it is
-    given, too. All addresses become IPv4 addresses on one network, and the first is measured.
-    Each vrrp_script checks our service, with your intervals and weights; a vrrp_track_process
-    becomes such a script. Virtual servers and BFD are left out. keepalived skips most wrong lines,
-    with a warning in the node's log. The command line takes the lines of vrrp_instance, and vrrp_*
-    of global_defs. `programs` and `upgrade-to` need only keepalived.
+    first to A. Each extra node gets the last file, with `state BACKUP` and a priority lowered by
+    one; use `A,B:FILE` if the file is the same on both. Included files are used if you pass them,
+    too. All addresses become IPv4 addresses on one network, and the first is measured. Each
+    vrrp_script checks our service, with your intervals and weights; a vrrp_track_process becomes
+    such a script. Virtual servers and BFD are left out. keepalived skips most invalid lines, with a
+    warning in the node's log. The command line takes the lines of vrrp_instance, and vrrp_* of
+    global_defs. `programs` and `upgrade-to` need only keepalived.
 
-    The log has what a notify script would be told, as in `notify: INSTANCE service MASTER 200`.
-    A firewall is `block B vrrp inbound`, and a lost gratuitous ARP `block B arp with outside`.
+    The log shows the arguments that a notify script would get, as in `notify: INSTANCE service
+    MASTER 200`. A firewall is `block B vrrp inbound`, and a lost gratuitous ARP `block B arp with
+    outside`.
 
     Roles:
         leader      holds the address
@@ -148,19 +151,22 @@ class Keepalived(MovingAddress):
     quorum_kind = "none"
     manager_pattern = "--dont-fork"
     cost = Cost(millicores=50, memory_mib=60, disk_mib=1)
-    remedies = Remedies(
+    advice = Advice(
         downtime="for a quicker failover, see `advert_int`",
-        app_blocked=address.APP_BLOCKED,
-        app_old_primary=address.APP_OLD_PRIMARY,
+        app_blocked=APP_BLOCKED,
+        app_old_primary=APP_OLD_PRIMARY,
     )
 
     def __init__(self, words: Sequence[str] = ()) -> None:
         super().__init__(words)
         self.root, self.instance = self._read_files()
 
-        theirs = [entry for block in self.root.all("global_defs") for entry in block]
-        self.globals = Entry("global_defs", block=theirs)
-        self.root.block = [self.globals, *(one for one in self.root if one.name != "global_defs")]
+        user_config = [entry for block in self.root.all("global_defs") for entry in block]
+        self.globals = Entry("global_defs", block=user_config)
+        self.root.block = [
+            self.globals,
+            *(item for item in self.root if item.name != "global_defs"),
+        ]
         self._apply_command_line()
         self.globals.set("vrrp_notify_fifo", STATE_CHANGES)
         self.globals.set("script_user", "root")
@@ -181,17 +187,17 @@ class Keepalived(MovingAddress):
             self.config.members = [Member()] * max(listed, len(files))
         self.nodes = max(2, self.config.highest_node + 1, *map(len, hosts.values()))
 
-        # The nodes that share a file are its hosts in turn. Any further ones copy the last.
-        own = self.config.files(KEEPALIVED_FILE)
-        file = (own or files)[0]
+        # Nodes that share a file take its hosts in order. Extra nodes copy the last host.
+        local = self.config.files(KEEPALIVED_FILE)
+        file = (local or files)[0]
         earlier = NODES[: max(0, NUMBER - 1)]
-        turn = sum(self.config.files(KEEPALIVED_FILE, node) == own for node in earlier)
+        turn = sum(self.config.files(KEEPALIVED_FILE, node) == local for node in earlier)
         last = len(hosts[file]) - 1
         root, instance = hosts[file][min(turn, last)]
         if not file.nodes and turn > last:
             self._rank_lower(root, turn - last)
         if not file.nodes and len(files) == 1 and last == 0:
-            file.replace("state and priority (except on the first node)", Reason.PEERS)
+            file.mark_replaced("state and priority (except on the first node)", Reason.PEERS)
         return root, instance
 
     @staticmethod
@@ -207,28 +213,28 @@ class Keepalived(MovingAddress):
                 block.set(name, value)
 
         # Version 2 has only whole seconds.
-        usual = self.globals.get("vrrp_version", "2" if self.config_files else "3")
+        default = self.globals.get("vrrp_version", "2" if self.config_files else "3")
         for instance in instances(self.root):
-            if SHORT and instance.get("version", usual) == "3":
+            if USE_SHORT_TIMEOUTS and instance.get("version", default) == "3":
                 instance.set("version", 3)
                 instance.set("advert_int", instance.get("advert_int", "0.5"))
 
     def version(self) -> str:
-        number = output("keepalived", "-v").split()[1].lstrip("v")
-        if output(*AS_ROOT, "true"):
+        number = run_program("keepalived", "-v").split()[1].lstrip("v")
+        if run_program(*AS_ROOT, "true"):
             raise Failed("uid_wrapper is missing")
         return f"keepalived {number}"
 
     def _setting_s(self, name: str) -> float:
-        return seconds(self.in_force.get(name, self.instance.get(name)))
+        return seconds(self.effective_settings.get(name, self.instance.get(name)))
 
     def _interval_s(self) -> float:
         return self._setting_s("advert_int") or 1
 
     def failover_s(self) -> float:
-        """It is that after the loss of a node or of the service, whichever is longer."""
-        usual = self.globals.get("vrrp_down_timer_adverts", "3")
-        adverts = seconds(self.instance.get("down_timer_adverts", usual))
+        """Covers the loss of a node or of the service, whichever takes longer."""
+        default = self.globals.get("vrrp_down_timer_adverts", "3")
+        adverts = seconds(self.instance.get("down_timer_adverts", default))
         checks_s = (
             seconds(script.get("interval", "1")) * seconds(script.get("fall", "1"))
             for script in self.root.all("vrrp_script")
@@ -244,18 +250,18 @@ class Keepalived(MovingAddress):
         self.config.require(KEEPALIVED_FILE)
 
     def _test_command_line(self) -> None:
-        """keepalived would skip a misspelled word of our own command line, too."""
+        """Rejects unknown keywords on the command line, which keepalived would skip."""
         test = subprocess.run(
             [*COMMAND, "--config-test"], capture_output=True, text=True, errors="replace"
         )
         for name in self.overrides:
             if f"Unknown keyword '{name}'" in test.stderr:
                 raise UsageError(
-                    f"{name} is no keyword of vrrp_instance, nor vrrp_* of global_defs"
+                    f"{name} is neither a vrrp_instance keyword nor vrrp_* of global_defs"
                 )
 
-    def _note_changes(self) -> None:
-        """The FIFO is opened for writing too, so that it does not end when keepalived does."""
+    def _record_changes(self) -> None:
+        """Records state changes. O_RDWR avoids EOF on the FIFO when keepalived exits."""
         name = re.escape(self.instance.value.strip('"'))
         with open(os.open(STATE_CHANGES, os.O_RDWR), errors="replace") as changes:
             for line in changes:
@@ -266,24 +272,24 @@ class Keepalived(MovingAddress):
 
     def start(self) -> int:
         os.mkfifo(STATE_CHANGES)
-        threading.Thread(target=self._note_changes, daemon=True).start()
+        threading.Thread(target=self._record_changes, daemon=True).start()
         write_lines(FILE, self.root.lines())
         if self.overrides:
             self._test_command_line()
 
-        address.start_service()
-        if NUMBER > 1:  # or it may be master for a moment
-            wait_until(lambda: FIRST_RUNS, timeout_s=3)
-        return Server(FOREGROUND, refusal=REFUSAL).run()
+        virtual_ip.start_service()
+        if NUMBER > 1:  # otherwise this node may briefly become master
+            wait_until(lambda: FIRST_NODE_RUNNING, timeout_s=3)
+        return Server(FOREGROUND, config_error=CONFIG_ERROR).run()
 
     def restart_manager(self) -> int:
         return run_manager(FOREGROUND, replaces_server=True)
 
-    # ---- watching ----
+    # ---- monitoring ----
 
     def can_fail_over(self) -> bool:
         if HAS_STATE:
-            FIRST_RUNS.set()
+            FIRST_NODE_RUNNING.set()
         return bool(HAS_STATE)
 
     @cached_property
@@ -298,26 +304,26 @@ class Keepalived(MovingAddress):
             return None
         if IN_FAULT:
             return Role("fault")
-        return Role("follower", leader=master) if address.service_runs() else Role("no-service")
+        return Role("follower", leader=master) if virtual_ip.service_runs() else Role("no-service")
 
     def _reported_names(self) -> list[str]:
-        """The priorities of our own file only put the nodes in order."""
-        is_theirs = self.config_files or "priority" in self.overrides
-        return [name for name in REPORTED if is_theirs or name != "priority"]
+        """Omits our default priorities, which only rank the nodes."""
+        is_user_defined = self.config_files or "priority" in self.overrides
+        return [name for name in REPORTED if is_user_defined or name != "priority"]
 
     def read_settings(self) -> Mapping[str, object]:
         dump = RUN_DIR / "keepalived.json"
         dump.unlink(missing_ok=True)
-        os.kill(server_pid(), int(output("keepalived", "--signum=JSON")))
+        os.kill(server_pid(), int(run_program("keepalived", "--signum=JSON")))
         if not wait_until(lambda: dump.read_bytes().rstrip().endswith(b"}]"), timeout_s=5):
             raise Failed("keepalived writes no JSON")
 
         for instance in json.loads(dump.read_text(errors="replace"), strict=False):
             if (data := instance["data"])["iname"] == self.instance.value.strip('"'):
-                told = {name: data[key] for name, key in REPORTED.items() if key in data}
-                return picked(told, self._reported_names())
+                reported = {name: data[key] for name, key in REPORTED.items() if key in data}
+                return pick(reported, self._reported_names())
         return {}
 
-    def given_settings(self) -> Mapping[str, object]:
-        given = picked({line.name: line.value for line in self.instance}, self._reported_names())
-        return {name: value or True for name, value in (given | self.overrides).items()}
+    def configured_settings(self) -> Mapping[str, object]:
+        configured = pick({line.name: line.value for line in self.instance}, self._reported_names())
+        return {name: value or True for name, value in (configured | self.overrides).items()}
