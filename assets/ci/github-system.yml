@@ -6,7 +6,7 @@ permissions:
   contents: read
 env:
   RINGLEADER_FROM: REPOSITORY # where ringleader is cloned from
-  RINGLEADER_AT: main # better a tag or a commit
+  RINGLEADER_AT: main # preferably a tag or a commit
 
 jobs:
   failover:
@@ -20,7 +20,7 @@ jobs:
           sudo apt-get install -y etcd-server python3-etcd3 python3-yaml # yours
           git clone "$RINGLEADER_FROM" .ringleader
           (cd .ringleader && git checkout "$RINGLEADER_AT" && .ci/deps install && sudo make install)
-      - name: Allow user namespaces # Ubuntu forbids them; -e: unless it has no such setting
+      - name: Allow user namespaces # Ubuntu disables them; -e ignores an unknown setting
         run: sudo sysctl -e kernel.apparmor_restrict_unprivileged_userns=0
       - name: Failover
         run: |

@@ -6,7 +6,7 @@ permissions:
   contents: read
 env:
   RINGLEADER_FROM: REPOSITORY # where ringleader is cloned from
-  RINGLEADER_AT: main # better a tag or a commit: then it changes only when you say so
+  RINGLEADER_AT: main # preferably a tag or a commit, to pin the version
 
 jobs:
   elections:

@@ -5,7 +5,7 @@ pages:
   timeout: 15 minutes
   variables:
     RINGLEADER_FROM: REPOSITORY # where ringleader is cloned from
-    RINGLEADER_AT: main # better a tag or a commit: then it changes only when you say so
+    RINGLEADER_AT: main # preferably a tag or a commit, to pin the version
   before_script:
     - apt-get update
     - apt-get install -y --no-install-recommends ca-certificates git make

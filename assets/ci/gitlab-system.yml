@@ -6,7 +6,7 @@ failover:
   timeout: 30 minutes
   variables:
     RINGLEADER_FROM: REPOSITORY # where ringleader is cloned from
-    RINGLEADER_AT: main # better a tag or a commit
+    RINGLEADER_AT: main # preferably a tag or a commit
   before_script:
     - apt-get update
     - apt-get install -y --no-install-recommends ca-certificates git python3 etcd-server python3-etcd3 python3-yaml # yours
