@@ -7,8 +7,8 @@ say still reach all others, like a bridge between the two sides.
 
 say To lead, a node needs the votes of a majority, and must reach those nodes
 say directly. Watch which node leads.
-demands that one leader lasts although only the bridge reaches both sides. That
-demands takes a pre-vote, or followers that refuse to vote while they hear a
+demands that the leader stays although only the bridge reaches both sides. That
+demands needs a pre-vote, or followers that refuse to vote while they hear a
 demands leader. Raft's basic election has neither, and may elect again and again.
 +5P  expect leader within 20P
 +0s  expect stable for 2P

@@ -7,7 +7,7 @@
 #     ringleader run --engine sim build-raft -- python3 node.py
 #
 # Run it after each step: the first line that fails shows how far you have come.
-# When all pass, `ringleader test -- python3 node.py` looks for rarer mistakes.
+# When all pass, `ringleader test -- python3 node.py` looks for rarer bugs.
 # In every step, each `state` must have `role`, `term` and `leader`, and all that
 # the node knows as `memory`.
 suits programs that elect as Raft does
@@ -20,13 +20,13 @@ say To try your node: ringleader run --engine sim build-raft -- python3 node.py
 
 # Step 1: Votes
 # A node has a role, a term and a vote; it begins as a follower in term 0.
-# Its timer runs for 150 to 300 ms, drawn anew each time.
+# Its timer runs for 150 to 300 ms, chosen at random each time.
 # - When the timer runs out, a follower or candidate becomes a candidate in the
 #   next term, votes for itself, asks all others, and restarts the timer.
-# - Every message carries its sender's term. One of a lower term is ignored.
-#   One of a higher term first makes the node a follower in that term, with no
-#   vote cast and no leader; then it is read.
-# - A node gives one vote a term, to the first that asks, and restarts its timer.
+# - Every message carries its sender's term. A lower term is ignored.
+#   A higher term first makes the node a follower in that term, with no
+#   vote cast and no leader; then the message is handled.
+# - A node votes once per term, for the first that asks, and restarts its timer.
 # - A candidate leads when more than half of all nodes have voted for it. A
 #   message may arrive twice.
 # For now a leader stays leader: it does nothing, whatever it reads.
@@ -53,8 +53,8 @@ say To try your node: ringleader run --engine sim build-raft -- python3 node.py
 # Step 3: Old leaders
 # A leader that was partitioned or paused comes back, and does not know that
 # another has been elected.
-# - Now a leader reads messages, too. One of a higher term makes it a follower,
-#   like any other node; its timer is then that of a follower again.
+# - Now a leader reads messages, too. A higher term makes it a follower,
+#   like any other node; it then uses the follower's timer again.
 # - The old leader's heartbeats have a lower term, so the others ignore them.
 +0s  revive all
 +0s  expect agreement within 5s

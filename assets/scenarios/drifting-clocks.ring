@@ -11,8 +11,8 @@ demands that a leader whom all nodes follow stays, even if another has priority.
 say Now the leader is partitioned from the majority, and the drift matters. But
 say a vote is valid a little longer than a lease, and that margin covers it.
 +0s  partition minority | majority
-demands that any majority of the nodes can elect a leader. That is not so if
-demands it lacks a lock server or voters; see "Who votes" in `help nodes`.
+demands that any majority of the nodes can elect a leader. This fails without a
+demands lock server or enough voters; see "Who votes" in `help nodes`.
 +0s  expect leader in majority within 20P
 +1P  heal
 +0s  drift all 0

@@ -7,7 +7,7 @@ say The network is about to be partitioned into two halves of two nodes each.
 say Which half will have a leader?
 +0s  expect agreement within 20P
 +0s  partition A B | C D
-demands that two of four nodes cannot elect a new leader. They rightly can if
+demands that two of four nodes cannot elect a new leader. That is legitimate if
 demands they include a lock server, or most of the voters.
 +0s  expect no leader in others for 2P
 +0s  built-in expect no leader within 0s

@@ -1,4 +1,4 @@
-# Each node restarts in turn, as in an upgrade; then each is isolated
+# A rolling restart, as in an upgrade; then each node is isolated
 nodes 5
 quorum majority
 hop 10ms

@@ -35,8 +35,8 @@ say Kill the leader (press K, with Shift). Watch the bars, and then the ring.
 say ◇ B is a pre-vote: B asks if it may be the candidate. ◉ B requests votes.
 slow 5
 ask kill leader
-demands that any majority of the nodes can elect a leader. That is not so if
-demands it lacks a lock server or voters; see "Who votes" in `help nodes`.
+demands that any majority of the nodes can elect a leader. This fails without a
+demands lock server or enough voters; see "Who votes" in `help nodes`.
 +0s  expect leader in others within 20P
 answer 3
 

@@ -3,8 +3,8 @@
 say The node after the leader is about to be killed and revived, four times in a
 say row. Watch whether that disturbs the leader.
 +0s    expect agreement within 20P
-demands that no other node takes over while a follower restarts. One rightly may
-demands if that follower has priority, or if the leader depends on it.
+demands that no other node takes over while a follower restarts. That is
+demands legitimate if the follower has priority, or if the leader depends on it.
 +0s    expect never leader in others
 +0s    kill next
 +0.5H  revive next

@@ -12,7 +12,7 @@ say Its term does not rise, because its pre-votes fail. Otherwise it would
 say return with the highest term, and force a healthy leader to step down.
 say Now the network heals.
 +0s  heal
-demands that a follower which returns does not depose the leader. That takes a
+demands that a follower which returns does not depose the leader. That needs a
 demands pre-vote, which Raft's basic election does not have.
 +0s  expect stable for 2P
 

@@ -1,4 +1,4 @@
-# Two leaders die in turn, and the last node has seen neither of them
+# Two leaders die in a row, and the last node has seen neither of them
 nodes 3
 quorum active
 hop 10ms
@@ -14,7 +14,7 @@ say lead?
 +0s  revive C
 +0s  expect leader C within 10s
 
-say It leads in term 3. The shared resource has seen term 2, and would refuse a
+say It leads in term 3. The shared resource has seen term 2, and would reject a
 say write of term 1. The membership records which terms have been used.
 +0s  expect term leader >= 3 within 0s
 +0s  expect stable for 1s

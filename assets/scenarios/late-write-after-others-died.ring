@@ -16,5 +16,5 @@ say tell its writes from A's late one. Now A resumes.
 +0s  resume A
 +0s  expect write refused within 10s
 
-say A's write was refused. The membership records which terms have been used, so
+say A's write was rejected. The membership records which terms were used, so
 say D leads in term 2.

@@ -15,8 +15,8 @@ say For a while there was no leader, but there were never two.
 say Now the old leader is revived. Will it lead again?
 +0s  revive all
 +0s  expect agreement within 10P
-demands that the old leader does not take the lead back when it returns. One
-demands with priority, as in the bully algorithm, rightly does.
+demands that the old leader does not regain leadership when it returns. With
+demands priorities, as in the bully algorithm, that is legitimate.
 +0s  expect leader in others for 2P
 
 say No. The alphabet only decides between candidates. It never removes a working

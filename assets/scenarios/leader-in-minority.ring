@@ -7,8 +7,8 @@ say Watch its lease: its heartbeats will no longer collect enough votes.
 say No message tells the leader about the partition. It may keep leading until
 say its lease expires, because the votes for it stay valid at least that long.
 +0s  built-in expect no leader in minority within 20P
-demands that any majority of the nodes can elect a leader. That is not so if
-demands it lacks a lock server or voters; see "Who votes" in `help nodes`.
+demands that any majority of the nodes can elect a leader. This fails without a
+demands lock server or enough voters; see "Who votes" in `help nodes`.
 +0s  expect leader in majority within 20P
 
 +1P  say The old leader stopped when its lease expired. Only after that could the

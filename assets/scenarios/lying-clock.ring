@@ -30,8 +30,8 @@ ask isolate A
 stop-clock
 
 say This is a split brain, in spite of the majority. By their clocks, B and C
-say waited long enough. By its own clock, A still leads. A wrong hour would do
-say no harm, and a fast clock would only end the lease early.
+say waited long enough. By its own clock, A still leads. A wrong hour would be
+say harmless, and a fast clock would only end the lease early.
 stop-clock
 
 say Both leaders write to a shared resource, such as a disk. Can the resource
@@ -41,7 +41,7 @@ choice no, it has no better clock
 choice yes, by their terms
 
 say Each write carries the term of its leader. The resource has seen term 2, so
-say it refuses A's write of term 1. That is called fencing.
+say it rejects A's write of term 1. That is called fencing.
 slow 2
 +0s  expect write refused within 10s
 stop-clock

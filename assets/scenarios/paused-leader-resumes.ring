@@ -13,7 +13,7 @@ say Now resume the old leader (select it with its digit, and press s).
 ask resume all
 
 say The old leader wrote at once, in its old term. The shared resource has seen
-say a higher term, and refused the write. A lease alone cannot prevent such a
+say a higher term and rejected the write. A lease alone cannot prevent such a
 say write, because a pause can always come between the check and the write.
 +0s  expect write refused within 20P
 +0s  expect agreement within 20P

@@ -35,7 +35,7 @@ stop-clock
 wait key
 +0s  tell all {"type":"stand"}
 demands that a node becomes a candidate at once when it reads `stand`, as the
-demands gallery's raft does, so that all vote for themselves and none wins.
+demands example raft does, so that all vote for themselves and none wins.
 +0s  expect role all candidate within 1s
 +0s  expect no leader for 3d
 
@@ -51,12 +51,12 @@ say the timeouts are random.
 
 say Raft has no lease. What does a leader do when it is isolated?
 choice it stops after a while
-choice it goes on calling itself leader
+choice it keeps calling itself leader
 
 say Partition the leader from the others (press p and then Enter).
 ask partition minority | majority
-demands that any majority of the nodes can agree on a leader. That is not so if
-demands it lacks a lock server or voters; see "Who votes" in `help nodes`.
+demands that any majority of the nodes can agree on a leader. This fails without
+demands a lock server or enough voters; see "Who votes" in `help nodes`.
 +0s  expect leader in majority within 10s
 +0s  expect agreement in majority within 10s
 demands that an isolated leader keeps its role, as it does without a lease.
@@ -74,4 +74,4 @@ ask heal
 
 say A lease makes an old leader stop. Raft instead asks a majority for every
 say write, which costs more messages, but does not depend on any clock.
-say Next: a riddle, for which you need most of what you have learned.
+say Next: a puzzle, for which you need most of what you have learned.

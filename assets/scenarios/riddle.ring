@@ -1,4 +1,4 @@
-# A riddle: make two nodes lead at once
+# A puzzle: make two nodes lead at once
 nodes 5
 quorum majority
 engine sim
@@ -12,12 +12,12 @@ say This ring has terms, a majority and leases, but also one flaw: the clock of
 say C runs far too slowly. As long as C is only a follower, nobody notices.
 +0s  expect agreement within 10s
 
-say The riddle: make two nodes lead at the same time. You may use any fault. (K
+say The puzzle: make two nodes lead at the same time. You may use any fault. (K
 say kills the leader and r revives a node. 1 to 5 select a node, which k kills
 say and i isolates. p partitions the network, and h heals it.)
 riddle violation single-leader
 
-say A hint: a slow clock does harm only in a leader, whose lease then lasts too
+say A hint: a slow clock matters only in a leader, whose lease then lasts too
 say long. Which nodes have to fail before C is elected?
 riddle violation single-leader
 

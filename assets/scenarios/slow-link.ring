@@ -5,7 +5,7 @@ say leader will get no answer in time, so its heartbeat will skip that node.
 +0s  expect agreement within 20P
 +0s  delay 2P leader > next
 demands that one follower which hears the leader late does not depose it. That
-demands takes a pre-vote, which Raft's basic election does not have.
+demands needs a pre-vote, which Raft's basic election does not have.
 +0s  expect stable for 4P
 
 say The skipped node is alive, and even gets the heartbeats, only late. A

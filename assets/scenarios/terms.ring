@@ -1,4 +1,4 @@
-# Terms number the leaders, so that old messages do no harm
+# Terms number the leaders, so old messages are harmless
 nodes 3
 quorum majority
 hop 40ms

@@ -23,8 +23,8 @@ choice two
 say Partition both clusters (press p and then Enter), and watch A in each.
 ask partition minority | majority
 +0s  built-in expect no leader in minority within 20P
-demands that any majority of the nodes can elect and keep a leader. Not so if
-demands it lacks a lock server or voters; see "Who votes" in `help nodes`.
+demands that any majority of the nodes can elect and keep a leader. This fails
+demands without a lock server or enough voters; see "Who votes" in `help nodes`.
 +0s  expect leader in majority within 20P
 +0s  expect agreement in majority within 20P
 +0s  expect leader in majority for 1P

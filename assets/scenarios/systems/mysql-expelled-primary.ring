@@ -1,8 +1,8 @@
-# MySQL's expelled primary serves old rows, also after the network is back
+# MySQL's expelled primary serves stale rows, even after the network heals
 # ringleader run mysql-expelled-primary -- mysql
 #
 # It commits nothing, but stays a writable PRIMARY until it learns that it was expelled.  The
-# client beside it goes on reading from it, so the last expectation fails.
+# client on its node keeps reading from it, so the last expectation fails.
 
 timeouts short
 0s   isolate leader

@@ -1,4 +1,4 @@
-# Any system: each node restarts in turn, as in an upgrade
+# Any system: a rolling restart, as in an upgrade
 # ringleader run rolling-restart -- etcd
 #
 # The next node is shut down only when the last one has rejoined, and writes succeed.

@@ -1,4 +1,4 @@
-# After one clock goes back, Sentinel looks well but fails over late
+# After one clock goes back, Sentinel seems fine but fails over late
 # ringleader run sentinel-clock-step -- redis
 #
 # A Sentinel notices the step, enters TILT mode and soon leaves it.  But it sees no failure until
