@@ -6,7 +6,7 @@ import re
 
 from lib import FAIL, INCONCLUSIVE, PASS
 
-RIVALS = "--set patience=2s --timeouts short -- tests/data/systems/rivals.py"
+RIVALS = "--set patience=2s --timeouts short -- tests/data/systems/two-leaders.py"
 RESTART = """
     0s  kill A
     +0s revive A

@@ -51,7 +51,7 @@ FILES = {
 }
 # This is checked after all options and before any node starts.
 DEAD_END = "--keep /dev/null/dead-end"
-IDLE_PROGRAM = "-- sh data/nodes/obedient.sh"
+IDLE_PROGRAM = "-- sh data/nodes/fixed-leader.sh"
 # What only repeats the command line is no effect.
 ECHO = re.compile(r'^(\{"type":"header"|ringleader \d| *to repeat:).*', re.M)
 

@@ -7,7 +7,7 @@ import re
 import subprocess
 
 SIM = "--engine sim --seed 1 --trace - short.ring"
-NODE = "-- python3 tests/data/nodes/tells-only-a-role.py"
+NODE = "-- python3 tests/data/nodes/reports-role-only.py"
 RANDOM = "--only random --seeds 1..2 --set fault-time=1s --format json"
 CHECK = "--only model -n 2 --set kills=0 --format json"
 SCREEN = "--engine sim --seed 1 --set progress=done --no-terminal --keys screen.keys"

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # slow: a search without reductions.
 """`ringleader test --only model -- PROGRAM` and plain_programs.py give the same verdict: on programs of the
-gallery, and on the random broken elections of tests/data/nodes/mistaken.c.
+gallery, and on the random broken elections of tests/data/nodes/random-bugs.c.
 
 AGREE_SEEDS=1..500 tries these random ones instead of a sample.
 """
@@ -77,7 +77,7 @@ def main():
     if "AGREE_SEEDS" not in os.environ:
         compare_gallery()
     with tempfile.TemporaryDirectory() as folder:
-        subprocess.run(["cc", "-o", f"{folder}/mistaken", "tests/data/nodes/mistaken.c"], check=True)
+        subprocess.run(["cc", "-o", f"{folder}/mistaken", "tests/data/nodes/random-bugs.c"], check=True)
         compare_random(f"{folder}/mistaken", range(int(first), int(last) + 1))
     print(f"1..{len(results)}")
     sys.exit(not all(results))

@@ -69,7 +69,7 @@ while read -r command; do
 done << COMMANDS
 explain --format json kept cut.jsonl
 explain --format tap cut.jsonl
-explain -q --format junit $traces/planted_S2.jsonl
+explain -q --format junit $traces/violates_single_leader.jsonl
 explain --at 2s t.jsonl
 explain -vv t.jsonl
 explain --format json results

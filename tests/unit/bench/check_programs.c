@@ -1,6 +1,6 @@
 /* slow: it starts thousands of programs. */
 /* The reductions of `test --only model -- PROGRAM` change no verdict and lose no state.  The
- * programs are the random broken elections of tests/data/nodes/mistaken.c. */
+ * programs are the random broken elections of tests/data/nodes/random-bugs.c. */
 #include "bench/check/model.h"
 #include "bench/check/program_check.h"
 #include "bench/explore/config.h"
@@ -58,7 +58,7 @@ static void check_seed(int seed, struct explore_config config, bool reduce) {
     static char command[300];
     const char *node = text_temp("%s/mistaken", the_launcher()->folder);
     if (access(node, X_OK) != 0)
-        assert_int_equal(system(text_temp("cc -o %s tests/data/nodes/mistaken.c", node)), 0);
+        assert_int_equal(system(text_temp("cc -o %s tests/data/nodes/random-bugs.c", node)), 0);
     snprintf(command, sizeof command, "exec %s %d", node, seed);
     config.symmetry = reduce;
     config.first_pass = reduce ? 200 : 0;
