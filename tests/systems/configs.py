@@ -11,7 +11,7 @@ from ringleader.__main__ import find
 
 DATA = Path(__file__).parents[1] / "data"
 _MODULES = pkgutil.iter_modules([*systems.__path__, *stores.__path__])
-SHIPPED = {name.replace("_", "-"): find(name) for _, name, _ in _MODULES if name[0] != "_"}
+BUILT_IN = {name.replace("_", "-"): find(name) for _, name, _ in _MODULES if name[0] != "_"}
 
 node.NODES[:] = "ABC"  # as for the verb `describe`
 
@@ -30,7 +30,7 @@ def configured(name, *words, files=()):
             "CONFIG_ARGUMENTS": "\n".join(argument for argument, _ in files),
         }
         with mock.patch.dict(os.environ, variables):
-            return SHIPPED[name](words)
+            return BUILT_IN[name](words)
 
 
 def head_values(system, key):

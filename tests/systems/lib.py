@@ -137,14 +137,14 @@ class Cli:
 
     def runs(self, command, arguments, **variables):
         """Returns the results of `run` or `survey` by their names."""
-        kept = Path(tempfile.mkdtemp(prefix="kept-", dir=self.folder))
-        done = self(f"{command} -q --format json --keep {kept} {arguments}", **variables)
+        saved = Path(tempfile.mkdtemp(prefix="kept-", dir=self.folder))
+        done = self(f"{command} -q --format json --keep {saved} {arguments}", **variables)
         assert done.returncode in (PASS, FAIL, INCONCLUSIVE), done.stderr
 
         report = json.loads(done.stdout)
         assert done.returncode == report["exit"]
         return {
-            run["name"]: Run(run, kept / f"{run['name']}.jsonl", kept / f"{run['name']}-logs")
+            run["name"]: Run(run, saved / f"{run['name']}.jsonl", saved / f"{run['name']}-logs")
             for run in report["runs"]
         }
 

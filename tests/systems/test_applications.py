@@ -47,8 +47,8 @@ def passes(cli, fault, options):
     return row
 
 
-def fails(cli, fault, options, patience_s=20):
-    row = inject(cli, fault, f"--set patience={patience_s}s {options}")
+def fails(cli, fault, options, timeout_s=20):
+    row = inject(cli, fault, f"--set patience={timeout_s}s {options}")
     assert row["exit"] == FAIL, row["reason"]
     return row
 
@@ -166,8 +166,8 @@ def test_twin_a_proxy_that_closes_them_passes(cli):
 # ---- jobs ----
 
 
-def queue(flaw=""):
-    return f"{app('jobs.py producer', f'jobs.py worker {flaw}')} {JOBS}"
+def queue(bug=""):
+    return f"{app('jobs.py producer', f'jobs.py worker {bug}')} {JOBS}"
 
 
 def job_counts(row):
@@ -222,11 +222,11 @@ BOTH_WORK = f"--works 'mail sent' {SAVES}"
 def test_a_worker_that_cannot_start_is_a_usage_error(cli):
     options = f"--app 'echo worker cannot start; exit 1' {app(PRODUCER)} {BOTH_WORK}"
     done = cli(f"survey --only kill -q {options} {REDIS}")
-    said = " ".join((done.stdout + done.stderr).split())
+    output = " ".join((done.stdout + done.stderr).split())
 
     assert done.returncode == USAGE
-    assert "the first --app has not started" in said
-    assert "worker cannot start" in said
+    assert "the first --app has not started" in output
+    assert "worker cannot start" in output
 
 
 def test_a_worker_that_never_works_again_fails_although_the_throughput_is_back(cli):

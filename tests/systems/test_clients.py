@@ -36,7 +36,7 @@ done
 
 
 @pytest.fixture
-def slate(cli):
+def stateless_system(cli):
     """A system that names its client, has one outside, and stores no data."""
     lines = cli.read(NOTEBOOK).splitlines(keepends=True)
     head = "# outside-client: yes\n# client: a pen\n# client-timeout: 300ms\n# stores-data: no\n"
@@ -44,7 +44,7 @@ def slate(cli):
     return "./slate.py"
 
 
-def test_without_an_outside_client_any_served_client_ends_the_downtime(cli):
+def test_without_an_external_client_any_served_client_ends_the_downtime(cli):
     run = cli.run(f"-n 2 -- {NOTEBOOK}", ISOLATE_LEADER)
 
     assert run["exit"] == PASS
@@ -53,7 +53,7 @@ def test_without_an_outside_client_any_served_client_ends_the_downtime(cli):
     assert run["clients"]["stale_reads"] is None
 
 
-def test_the_outside_client_sees_that_the_leader_is_isolated(cli):
+def test_the_external_client_sees_that_the_leader_is_isolated(cli):
     run = cli.run(f"-n 2 --max-downtime 7s --set outside-client=yes -- {NOTEBOOK}", ISOLATE_LEADER)
     downtime_us = run["clients"]["downtime_us"]
 
@@ -73,8 +73,8 @@ def test_fresh_reads_do_not_pass_if_no_lookup_is_answered(cli):
     assert cli.read("variables") == "outside 10.77.0.100 no number, peers A B\n"
 
 
-def test_a_system_without_data_reports_its_client_and_no_lost_writes(cli, slate):
-    run = cli.run(f"-n 2 -- {slate}", "1s end")
+def test_a_system_without_data_reports_its_client_and_no_lost_writes(cli, stateless_system):
+    run = cli.run(f"-n 2 -- {stateless_system}", "1s end")
     text = cli.explain(run.trace)
 
     assert run["exit"] == PASS
@@ -83,10 +83,10 @@ def test_a_system_without_data_reports_its_client_and_no_lost_writes(cli, slate)
     assert "measured with a pen and a timeout of 300 ms" in text
 
 
-def test_a_client_that_exits_hangs_or_repeats_a_write_is_reported(cli, slate):
+def test_a_client_that_exits_hangs_or_repeats_a_write_is_reported(cli, stateless_system):
     cli.write("faulty", FAULTY_CLIENT)
     cli.write("s.ring", '1s note ready to go\n+0s expect log A "seen" within 300s\n+2s end\n')
-    with cli.start(f"run s.ring -n 2 --client 'sh faulty' --trace t.jsonl -- {slate}") as process:
+    with cli.start(f"run s.ring -n 2 --client 'sh faulty' --trace t.jsonl -- {stateless_system}") as process:
         wait_for(lambda: "ready to go" in cli.read("stdout"))
         cli.write("go", "")
         wait_for(lambda: "outside client has been waiting" in cli.read("stdout"))

@@ -83,7 +83,7 @@ def test_a_node_borrows_the_file_of_another_only_if_the_number_of_nodes_is_given
 
 
 @pytest.mark.needs("redis")
-def test_the_plan_says_what_the_files_leave_open(cli):
+def test_the_plan_lists_what_the_files_do_not_specify(cli):
     cli.write("redis.conf", "hz 5\n")
     cli.write("empty.conf", "# nothing\n")
     plan = dry_run(cli, "--config redis.conf --config empty.conf").stderr

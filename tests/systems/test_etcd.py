@@ -28,7 +28,7 @@ def test_a_partition_and_a_power_loss_cause_no_lost_write_or_stale_read(cli):
     assert_logs_match_trace(cli, run)
 
 
-def test_an_unknown_flag_is_reported_in_the_servers_words(cli):
+def test_an_unknown_flag_is_reported_with_the_servers_message(cli):
     done = cli("run -q leader-dies -- etcd --colour=blue")
 
     assert done.returncode == USAGE

@@ -20,10 +20,10 @@ SCENARIO = """
 """
 
 
-def test_a_node_switches_another_or_itself_without_the_network(cli):
+def test_a_node_fences_another_or_itself_without_the_network(cli):
     run = cli.run("-- tests/data/systems/duel.py", SCENARIO)
-    story = cli.explain(run.trace, "-v").partition("trace of ")[2]
-    lines = re.findall(r". (?:fences|powers on|is killed|ended).*|is done: .*", story)
+    summary = cli.explain(run.trace, "-v").partition("trace of ")[2]
+    lines = re.findall(r". (?:fences|powers on|is killed|ended).*|is done: .*", summary)
 
     assert run["exit"] == PASS
     assert sorted(lines) == [

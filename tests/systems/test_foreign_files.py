@@ -1,7 +1,7 @@
 """Each adapter accepts its own files, and rejects all others without quoting them."""
 
 import pytest
-from configs import DATA, SHIPPED, configured
+from configs import DATA, BUILT_IN, configured
 from ringleader import UsageError
 
 REDIS = {"redis.conf", "sentinel.conf"}
@@ -41,13 +41,13 @@ def rejection(system, path):
     return None
 
 
-@pytest.mark.parametrize("system", SHIPPED)
+@pytest.mark.parametrize("system", BUILT_IN)
 def test_the_files_of_other_systems_are_rejected(system):
     accepted = {path.name for path in DATA.glob("configs/*") if not rejection(system, path)}
     assert accepted == OWN_FILES[system]
 
 
-@pytest.mark.parametrize("system", SHIPPED)
+@pytest.mark.parametrize("system", BUILT_IN)
 def test_deployment_files_are_rejected_without_their_values(system):
     for path in DATA.glob("foreign/*"):
         error = rejection(system, path)

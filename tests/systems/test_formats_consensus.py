@@ -123,7 +123,7 @@ def test_files_without_layers_need_their_nodes(system, text):
         configured(system, files={"one": text, "two": text})
 
 
-def test_a_refusal_names_the_setting_in_place_of_its_value():
+def test_a_rejection_names_the_setting_in_place_of_its_value():
     settings = {"tickTime": "2s", "cluster": {"name": "2"}}
     assert without_values("bad '2s' in line 23", settings) == "bad '<value of tickTime>' in line 23"
     assert without_values("bad name: 2", settings) == "bad name: <value of cluster.name>"

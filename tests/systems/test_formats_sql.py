@@ -36,9 +36,9 @@ def with_programs(name, folders):
     return system
 
 
-def write_program(path, says):
+def write_program(path, output):
     path.parent.mkdir(exist_ok=True)
-    path.write_text(f"#!/bin/sh\necho '{says}'\n")
+    path.write_text(f"#!/bin/sh\necho '{output}'\n")
     path.chmod(0o755)
 
 
@@ -178,7 +178,7 @@ def test_fragments_are_layered_and_files_of_nodes_are_not():
     assert system.given_settings() == {"sync_binlog": "5"}
 
 
-def test_an_equal_server_id_is_a_mistake_only_in_a_group():
+def test_an_equal_server_id_is_an_error_only_in_a_group():
     files = {host: f"[mysqld]\nserver_id=1\nbind-address={host}" for host in "xyz"}
     assert head_values(configured("mysql", files=files), "same-identity")
     assert not head_values(configured("galera", files=files), "same-identity")
@@ -260,7 +260,7 @@ def test_each_folder_of_programs_is_used_or_rejected(tmp_path):
         ),
     ],
 )
-def test_a_refused_setting_is_named_without_its_value(pattern, line):
+def test_a_rejected_setting_is_named_without_its_value(pattern, line):
     with pytest.raises(UsageError, match="some_name") as error:
         raise_refusal(pattern, line)
     assert "example-phrase" not in str(error.value)

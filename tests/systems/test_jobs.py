@@ -13,8 +13,8 @@ BEGIN = r"'begin tick (?P<job>\d+)'"
 END = r"'end tick (?P<job>\d+)'"
 
 
-def run_cron(cli, manner, options):
-    program = f"tests/data/systems/cron.py 1 {manner}"
+def run_cron(cli, mode, options):
+    program = f"tests/data/systems/cron.py 1 {mode}"
     return cli.run(f"-n 2 --store redis --client none {options} -- {program}", "8s heal")
 
 
@@ -50,7 +50,7 @@ def test_a_skipped_job_is_named(cli):
     assert re.search(r"the job `\d+` is skipped", cli.explain(run.trace))
 
 
-def test_without_a_lock_both_copies_finish_each_job(cli):
+def test_without_a_lock_both_instances_finish_each_job(cli):
     run = run_cron(cli, "lockless", f"--works {END}")
 
     assert run["reason"].endswith("was finished twice, by A and B")

@@ -6,7 +6,7 @@ import re
 
 from lib import FAIL, INCONCLUSIVE, PASS
 
-RIVALS = "--set patience=2s --timeouts short -- tests/data/systems/two-leaders.py"
+TWO_LEADERS = "--set patience=2s --timeouts short -- tests/data/systems/two-leaders.py"
 RESTART = """
     0s  kill A
     +0s revive A
@@ -23,23 +23,23 @@ PARTITION = """
 """
 
 
-def test_a_lasting_split_brain_ends_the_run_and_each_leader_is_read(cli):
-    run = cli.run(f"{RIVALS} twins", RESTART)
-    lacks = run["writes"]["lacks"]
+def test_a_persistent_split_brain_ends_the_run_and_each_leader_is_read(cli):
+    run = cli.run(f"{TWO_LEADERS} twins", RESTART)
+    missing = run["writes"]["lacks"]
     text = cli.explain(run.trace, "-q")
 
     assert run["exit"] == FAIL
-    assert run["writes"]["lost"] == min(lacks["A"]["count"], lacks["B"]["count"]) > 0
+    assert run["writes"]["lost"] == min(missing["A"]["count"], missing["B"]["count"]) > 0
     assert re.search(r"FAIL .* no single leader within \d+ s: A and B claim to lead", text)
     assert re.findall("read on its own, (.) lacks", text) == ["A", "B"]
 
 
 def test_nothing_is_lost_while_one_of_two_leaders_has_every_write(cli):
-    run = cli.run(f"{RIVALS} deserted", RESTART)
-    lacks = run["writes"]["lacks"]
+    run = cli.run(f"{TWO_LEADERS} deserted", RESTART)
+    missing = run["writes"]["lacks"]
 
     assert run["exit"] == INCONCLUSIVE
-    assert lacks["A"]["count"] > lacks["B"]["count"] == run["writes"]["lost"] == 0
+    assert missing["A"]["count"] > missing["B"]["count"] == run["writes"]["lost"] == 0
 
 
 def test_many_primaries_are_no_split_brain_and_losing_one_is_no_failover(cli):

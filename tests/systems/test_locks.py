@@ -13,17 +13,17 @@ pytestmark = pytest.mark.needs("redis", "etcd")
 SERVICE = "-n 2 --set idle=30s --works batch"
 
 
-def cut_off_the_holder(cli, store, manner):
+def isolate_the_holder(cli, store, mode):
     scenario = """
         0s  cut leader store
         +0s expect role B leader within 60s
         +2s end
     """
-    program = f"tests/data/systems/lock.py {store} {manner}"
+    program = f"tests/data/systems/lock.py {store} {mode}"
     return cli.run(f"{SERVICE} --store {store} -- {program}", scenario)
 
 
-def run_beside_sentinel(cli, scenario, options=""):
+def run_with_sentinel(cli, scenario, options=""):
     """A works throughout, whatever happens to the store."""
     cli.write("a.sh", "[ $NODE = A ] || exec sleep 3600\nwhile echo batch; do sleep 0.1; done\n")
     store = "--store redis --store-nodes 3 --set patience=3m"
@@ -32,7 +32,7 @@ def run_beside_sentinel(cli, scenario, options=""):
 
 @pytest.mark.parametrize("store", ["redis", "etcd"])
 def test_a_holder_that_works_without_its_store_is_a_split_brain(cli, store):
-    run = cut_off_the_holder(cli, store, "careless")
+    run = isolate_the_holder(cli, store, "careless")
 
     assert run["exit"] == FAIL
     assert run["reason"] == "split brain of A and B"
@@ -42,7 +42,7 @@ def test_a_holder_that_works_without_its_store_is_a_split_brain(cli, store):
 
 @pytest.mark.parametrize("store", ["redis", "etcd"])
 def test_a_holder_that_exits_without_its_store_passes(cli, store):
-    run = cut_off_the_holder(cli, store, "careful")
+    run = isolate_the_holder(cli, store, "careful")
 
     assert run["exit"] == PASS
     assert run["work"]["measured"] == "work"
@@ -59,7 +59,7 @@ def test_a_switchover_of_the_store_is_no_failover_of_the_service(cli):
         +0s expect role C store within 180s
         +0s expect writes
     """
-    run = run_beside_sentinel(cli, scenario)
+    run = run_with_sentinel(cli, scenario)
 
     assert run["exit"] == PASS
     assert run["summary"]["failover_us"] is None
@@ -81,7 +81,7 @@ def test_writes_that_the_store_loses_are_reported_separately(cli):
         +0s expect role C store within 180s
     """
     cli.write("sentinel.conf", config)
-    run = run_beside_sentinel(cli, scenario, "--max-lost 0 --config sentinel.conf")
+    run = run_with_sentinel(cli, scenario, "--max-lost 0 --config sentinel.conf")
 
     assert run["exit"] == FAIL
     assert "the store lost more acknowledged writes than --max-lost allows" in run["reason"]

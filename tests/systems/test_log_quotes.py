@@ -9,7 +9,7 @@ import pytest
 from lib import A_LEADS, FAIL, INCONCLUSIVE, PASS
 
 # A leads for good. The others complain about that whenever A is down or silent.
-COMPLAINER = r"""#!/bin/sh
+ERROR_LOGGER = r"""#!/bin/sh
 # system: A complainer
 # client: none
 # secret: known-phrase
@@ -26,7 +26,7 @@ complain) printf '%s' 'Unable to AUTH to MASTER: known-phrase password=other-phr
 flood) { head -c 20000000 /dev/zero | tr '\0' x; echo; } >> "$RINGLEADER_LOGS/$NODE.second.log" ;;
 esac
 """
-TROUBLE = """expect log A "RDB format" within 60s
+PROVOKE_ERROR = """expect log A "RDB format" within 60s
 +2s call flood B
 call complain B
 expect log B "Unable to AUTH" within 60s
@@ -34,8 +34,8 @@ expect log B "Unable to AUTH" within 60s
 
 
 def test_the_lines_of_the_failed_phase_reach_every_format_without_secrets(cli):
-    cli.write("complainer.sh", COMPLAINER)
-    cli.write("failing.ring", f"{TROUBLE}expect role B leader within 5s\n")
+    cli.write("complainer.sh", ERROR_LOGGER)
+    cli.write("failing.ring", f"{PROVOKE_ERROR}expect role B leader within 5s\n")
     outputs = "--report out.html --report out.md --trace out.jsonl"
     done = cli(f"run failing.ring -q -n 2 {outputs} -- ./complainer.sh")
     texts = [done.stdout, cli.explain("out.jsonl")]
@@ -56,9 +56,9 @@ def test_the_lines_of_the_failed_phase_reach_every_format_without_secrets(cli):
     assert (line["node"], line["problem"]) == ("B", "auth") and line["count"] > 1
 
 
-def test_the_same_lines_do_not_touch_a_pass(cli):
-    cli.write("complainer.sh", COMPLAINER)
-    run = cli.run("-n 2 -- ./complainer.sh", f"{TROUBLE}+2s expect role A leader\n")
+def test_the_same_lines_do_not_affect_a_pass(cli):
+    cli.write("complainer.sh", ERROR_LOGGER)
+    run = cli.run("-n 2 -- ./complainer.sh", f"{PROVOKE_ERROR}+2s expect role A leader\n")
 
     assert run["exit"] == PASS
     assert "auth" in {event.get("problem") for event in run.events("log")}
@@ -94,7 +94,7 @@ def test_a_survey_shows_why_sentinel_gave_up_but_not_that_the_master_is_down(cli
 
 
 @pytest.mark.needs("etcd")
-def test_a_server_that_refuses_its_data_shows_its_status_and_its_error(cli):
+def test_a_server_that_rejects_its_data_shows_its_status_and_its_error(cli):
     scenario = "expect ready\nkill C\nwipe C\nrevive C\n"
     scenario += "expect role C exited within 120s\nexpect ready within 2s\n"
     run = cli.run("-- etcd", scenario)

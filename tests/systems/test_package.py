@@ -12,7 +12,7 @@ import unittest
 from pathlib import Path
 from unittest import mock
 
-from configs import DATA, SHIPPED, configured
+from configs import DATA, BUILT_IN, configured
 from lib import ADAPTERS
 from ringleader import Failed, Refused, UsageError, description, verbs
 from ringleader.config import secrets_in, seconds
@@ -28,17 +28,17 @@ class AllSystems(unittest.TestCase):
         called = set()
         for play in HERE.glob("plays/*.ring"):
             text = play.read_text()
-            actions = SHIPPED[re.search(r" (?:--|--store) '?([a-z-]+)", text)[1]].actions()
+            actions = BUILT_IN[re.search(r" (?:--|--store) '?([a-z-]+)", text)[1]].actions()
             called |= {actions[name] for name in re.findall(r"^\S+ +call (\S+)", text, re.M)}
 
         surveyed = {"resign", "upgrade", "downgrade"}  # by the rows and tests for all systems
-        for name, kind in SHIPPED.items():
+        for name, kind in BUILT_IN.items():
             unused = {word for word, method in kind.actions().items() if method not in called}
             self.assertLessEqual(unused, surveyed, name)
 
     def test_each_has_help_and_a_subclass(self):
-        self.assertEqual(len(SHIPPED), 20)
-        for kind in SHIPPED.values():
+        self.assertEqual(len(BUILT_IN), 20)
+        for kind in BUILT_IN.values():
             self.assertIn("Options", description.help_text(kind()))
             exec(description.subclass(kind()), {"__name__": "mine"})
 
@@ -46,7 +46,7 @@ class AllSystems(unittest.TestCase):
         texts = {path.name: path.read_text() for path in DATA.glob("configs/*")}
         texts |= {f"half of {name}": text[: len(text) // 2] for name, text in texts.items()}
         texts |= {"empty": "", "list": "[1, 2]", "object": "{}", "quote": 'a "b\n'}
-        for name in SHIPPED:
+        for name in BUILT_IN:
             for label, text in texts.items():
                 expected = contextlib.suppress(UsageError, ModuleNotFoundError)
                 with self.subTest(system=name, file=label), expected:

@@ -4,7 +4,7 @@ import re
 from unittest import mock
 
 import pytest
-from configs import DATA, SHIPPED, configured, head_values
+from configs import DATA, BUILT_IN, configured, head_values
 from lib import PASS, USAGE, needs_haproxy
 from ringleader import UsageError
 
@@ -36,8 +36,8 @@ def dry_run(cli, arguments):
 # ---- reading it ----
 
 
-@pytest.mark.parametrize("system", SHIPPED)
-def test_each_system_leads_its_applications_to_the_bound_port_or_has_no_proxy(system):
+@pytest.mark.parametrize("system", BUILT_IN)
+def test_each_system_directs_its_applications_to_the_bound_port_or_has_no_proxy(system):
     files = {"lb": listen(port=4711)}
     if system not in WITH_PROXY:
         with pytest.raises(UsageError, match="is a haproxy.cfg, but .* cannot have a proxy"):
@@ -51,7 +51,7 @@ def test_each_system_leads_its_applications_to_the_bound_port_or_has_no_proxy(sy
     assert "5000=" in head_values(adapter, "ports")[0]
 
 
-def test_the_files_of_servers_are_not_taken_for_a_proxys():
+def test_the_files_of_servers_are_not_mistaken_for_proxy_files():
     for path in [*DATA.glob("configs/*"), *DATA.glob("foreign/*")]:
         try:
             assert not configured("redis", files={"given": path.read_text()}).user_proxy
@@ -65,9 +65,9 @@ def test_a_proxys_file_alone_leaves_the_servers_as_they_are_without_files():
     assert not head_values(adapter, "assigned")
 
 
-def test_what_decides_a_failover_stays_and_what_ties_it_to_a_machine_goes():
+def test_failover_settings_are_kept_and_host_specific_ones_removed():
     text = rendered("patroni", example("patroni.cfg"))
-    for kept in (
+    for preserved in (
         "default-server inter 1s fall 3 rise 2 port 8008\n",
         "bind 0.0.0.0:5000\n",
         "option httpchk GET /replica?lag=10MB\n",
@@ -75,7 +75,7 @@ def test_what_decides_a_failover_stays_and_what_ties_it_to_a_machine_goes():
         "server db1 10.0.0.1:5432 check on-marked-down shutdown-sessions\n",
         "timeout server 20m\n",
     ):
-        assert kept in text
+        assert preserved in text
     assert not re.search("example.org|chroot|daemon|resolvers|/etc/|!office|web1|:443", text)
 
 
@@ -89,7 +89,7 @@ def test_clients_use_the_frontend_for_writes_and_localhost_only_those_of_the_clu
     assert adapter.user_proxy.configs[0].cluster_ports() == [5000, 5001]
 
 
-def test_servers_on_one_host_are_told_apart_by_their_ports():
+def test_servers_on_one_host_are_distinguished_by_their_ports():
     text = rendered("galera", example("galera.cfg"))
     assert "server two 10.0.0.2:3306 port 9200 backup\n" in text
     assert "user root\nserver three 10.0.0.3:3306 check\n" in text
@@ -178,7 +178,7 @@ def test_a_port_can_come_from_the_environment():
         ("[databases]\nshop = host=192.0.2.1 password=example-phrase\n", "PgBouncer as an --app"),
     ],
 )
-def test_what_cannot_be_tested_is_rejected(text, problem):
+def test_untestable_files_are_rejected(text, problem):
     with pytest.raises(UsageError, match=problem):
         head_values(configured("redis", files={"lb": text}), "replaced")
 

@@ -53,7 +53,7 @@ class TestPartition:
         assert run["writes"]["two_writers_us"] > 0
         assert run["writes"]["lost"] > 0
 
-    def test_the_downtime_is_that_of_the_outside_client(self, run):
+    def test_the_downtime_is_that_of_the_external_client(self, run):
         downtime_us = run["clients"]["downtime_us"]
 
         assert run["clients"]["downtime_of"] == "outside"
@@ -125,7 +125,7 @@ def test_min_replicas_to_write_stops_an_isolated_master(cli):
     ],
     ids=["server", "sentinel"],
 )
-def test_a_rejected_setting_is_reported_in_the_servers_words(cli, file, line, error):
+def test_a_rejected_setting_is_reported_with_the_servers_message(cli, file, line, error):
     cli.write("wrong.conf", f"{cli.read(file)}{line}\n")
     done = cli("run leader-dies -q --config wrong.conf -- redis")
 
@@ -157,13 +157,13 @@ def test_the_server_and_sentinel_stop_and_start_separately(cli):
         +0s revive B
     """
     run = cli.run("--timeouts short -- redis", scenario)
-    story = cli.explain(run.trace, "-v")
+    summary = cli.explain(run.trace, "-v")
 
     assert run["exit"] == PASS
-    assert "B's manager cannot be shut down: no process has `[sentinel]`" in story
+    assert "B's manager cannot be shut down: no process has `[sentinel]`" in summary
     for process in "server", "manager":
-        assert f"B's {process} has shut down" in story
-        assert f"B's {process} starts again" in story
+        assert f"B's {process} has shut down" in summary
+        assert f"B's {process} starts again" in summary
 
 
 @pytest.mark.slow
@@ -222,14 +222,14 @@ def test_a_switchover_loses_writes_and_needs_a_sentinel(cli):
     """
     switchover = cli.read("assets/scenarios/systems/sentinel-switchover.ring")
     run = cli.run("-- redis", switchover + without_sentinels)
-    story = cli.explain(run.trace, "-v")
+    summary = cli.explain(run.trace, "-v")
 
     assert run["exit"] == FAIL
     assert run.has_failure("durability")
     assert [event["met"] for event in run.events("expect")] == [True, True, False, True, True]
-    assert re.search("is done: the Sentinel on . has begun a failover", story)
-    assert re.search("fails with status 1: no Sentinel names . as the master", story)
-    assert story.count("'s manager starts again") == 3
+    assert re.search("is done: the Sentinel on . has begun a failover", summary)
+    assert re.search("fails with status 1: no Sentinel names . as the master", summary)
+    assert summary.count("'s manager starts again") == 3
 
 
 def test_a_replica_that_applies_no_write_fails_the_final_check(cli):

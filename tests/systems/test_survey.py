@@ -127,7 +127,7 @@ def test_shards_that_repeat_their_faults_add_up(cli):
     assert "shards that are missing or incomplete: 1/2" in cli.explain("2.json")
 
 
-def test_a_cluster_that_does_not_start_costs_only_its_own_row(cli):
+def test_a_cluster_that_does_not_start_affects_only_its_own_row(cli):
     fails_once = f'[ "$1 $NODE" = "start B" ] && mkdir {cli.folder}/once && exit 7'
     cli.write("fickle", f'#!/bin/sh\n# system: Fickle\n{fails_once}\nexec {NOTEBOOK} "$@"\n')
     done = cli("survey -n 2 --only follower-partition,kill-all -j 1 --format json -- ./fickle")
@@ -168,7 +168,7 @@ def test_a_setting_that_is_in_force_is_not_recommended(cli):
 
 
 @pytest.mark.needs("redis")
-def test_a_fault_counts_only_if_it_touched_something(cli):
+def test_a_fault_counts_only_if_it_had_an_effect(cli):
     options = "--only link-cut,hung-disk --set links=2,failover=3s -- redis"
     rows = cli.runs("survey", options, RINGLEADER_ASSUME_QUIET="")
 

@@ -77,14 +77,14 @@ for when, node, *rest in lines:
 
 # A node that is down or paused reports nothing, and nothing comes after the end.
 end_us = max(event["t_us"] for event in events if event["event"] == "command")
-silent, kept = set(), []
+silent, emitted = set(), []
 for event in sorted(events, key=lambda event: event["t_us"]):
     if event["event"] in ("stop", "pause"):
         silent.add(event["node"])
     if event["event"] in ("start", "resume"):
         silent.discard(event["node"])
     if event["t_us"] <= end_us and not (event["event"] == "role" and event["node"] in silent):
-        kept.append({**event, "seq": len(kept) + 1})
+        emitted.append({**event, "seq": len(emitted) + 1})
 
 patterns = {"begins": "job begins", "ends": "job ends"} if is_belief else {"works": "batch"}
 print(json.dumps({
@@ -94,13 +94,13 @@ print(json.dumps({
                   "vote_timeout": 3000000, "pre_vote_interval": 106000},
     "drift_ppm": 10000, "broken": [], "program_of_nodes": "./service", "overlap_us": 1000000,
     "system": "Redis 7.0.15", "timeouts": "default", **patterns, "store_nodes": stores}))
-for event in kept:
+for event in emitted:
     print(json.dumps(event))
 
 elections, roles = 0, {}
-for event in kept:
+for event in emitted:
     if event["event"] in ("role", "start"):
         elections += event.get("role") == "leader" != roles.get(event["node"])
         roles[event["node"]] = event.get("role")
-print(json.dumps({"type": "verdict", "exit": 0, "events": len(kept), "violations": 0,
+print(json.dumps({"type": "verdict", "exit": 0, "events": len(emitted), "violations": 0,
                   "expectations": {"met": 0, "failed": 0}, "elections": elections, "messages": {}}))

@@ -59,7 +59,7 @@ def settings_of(command):
                      or command in ("run", "test") and not part.startswith("For `"))
 
 
-def spelt(option, value):
+def as_arguments(option, value):
     return ["--set", f"{option}={value}"] if f"--set {option}=" in SETTINGS else ["--" + option, value]
 
 
@@ -98,8 +98,8 @@ stated = {command: stated_defaults(command) for command in commands}
 for command, option, for_programs, other, rest in TRIED:
     value = stated[command][option, for_programs]
     plain, same, different = (shown(command, option, output(command, *given, *rest.split()))
-                              for given in ([], spelt(option, value), spelt(option, other)))
-    print(command, *spelt(option, value), *(["for programs"] if for_programs else []),
+                              for given in ([], as_arguments(option, value), as_arguments(option, other)))
+    print(command, *as_arguments(option, value), *(["for programs"] if for_programs else []),
           *(["WRONG: the default is another"] if same != plain else []),
           *(["WRONG: the output does not show it"] if different == plain else []))
 

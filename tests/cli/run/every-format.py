@@ -16,10 +16,10 @@ from dataclasses import dataclass
 from pathlib import Path
 from xml.etree import ElementTree
 
-PATIENCE_S = 300
+TIMEOUT_S = 300
 NOTEBOOK = Path('tests/data/systems/notebook.py').resolve()
 VERDICTS = {0: 'PASS', 1: 'FAIL', 3: 'OPEN', 130: 'ERROR'}
-NUMBERS = {'failover_us': 'failover', 'downtime_us': 'downtime', 'split_brain_us': 'split brain',
+METRICS = {'failover_us': 'failover', 'downtime_us': 'downtime', 'split_brain_us': 'split brain',
            'lost_writes': 'lost write'}
 SCENARIOS = {'easy': '1s partition A | B C D E\n+0s expect leader B within 5s\n',
              'split': 'quorum none\n1s partition A | B C D E\n3s heal\n8s end\n',
@@ -32,8 +32,8 @@ class Case:
     exit: int
     run: str  # the run whose numbers are compared
     trace: str = None  # of that run
-    cue: tuple = None  # SIGINT is sent as soon as a file of this pattern has these bytes
-    has_numbers: str = 'text json junit tap'  # the formats that show the numbers of that run
+    trigger: tuple = None  # SIGINT is sent as soon as a file of this pattern has these bytes
+    has_metrics: str = 'text json junit tap'  # the formats that show the numbers of that run
 
 
 RUN = 'run --engine sim --seed 1 --jobs 1'
@@ -43,22 +43,22 @@ CASES = [
     Case(f'{RUN} ../easy.ring --trace ../easy.jsonl', 0, 'easy', '../easy.jsonl'),
     Case(f'{RUN} ../split.ring', 1, 'split', 'ringleader-failure-1/split.jsonl'),
     Case(f'{RUN} ../easy.ring ../endless.ring --trace ../%.jsonl', 130, 'easy',
-         '../easy.jsonl', cue=('endless.jsonl', b'')),
+         '../easy.jsonl', trigger=('endless.jsonl', b'')),
     Case(f'{SURVEY}=1s --trace ../%.jsonl -- NOTEBOOK no-sync', 0, 'kill-all', '../kill-all.jsonl'),
     Case(f'{SURVEY}=1s -- NOTEBOOK no-sync forgetful', 1, 'kill-all', 'ringleader-failure-1/kill-all.jsonl'),
     Case(f'{SURVEY}=10m --trace ../%.jsonl -- NOTEBOOK no-sync', 130, 'kill-all', '../kill-all.jsonl',
-         cue=('tmp/**/*.jsonl', b'"kill '), has_numbers='json tap'),
-    Case(f'{TEST} --seeds 1..20', 0, 'leader-dies', has_numbers='json junit tap'),
+         trigger=('tmp/**/*.jsonl', b'"kill '), has_metrics='json tap'),
+    Case(f'{TEST} --seeds 1..20', 0, 'leader-dies', has_metrics='json junit tap'),
     Case('test --only scenarios --break vote-timeout', 1, 'leader-dies',
          'ringleader-failure-1/leader-dies.jsonl'),
     Case(f'{TEST} --time 60m --keep ../all', 130, 'leader-dies', '../all/leader-dies.jsonl',
-         cue=('all/leader-dies.ring', b''), has_numbers='json junit tap'),
+         trigger=('all/leader-dies.ring', b''), has_metrics='json junit tap'),
 ]
 
 
 # ---- Each reader returns the verdict of the whole, and the numbers of one run. ----
 
-def numbers_in_words(text):
+def metrics_in_text(text):
     line = re.search(r'.*(failover|no new leader).* · .*', text)
     if line is None:
         return None
@@ -67,22 +67,22 @@ def numbers_in_words(text):
         found = re.search(rf'{name} >?([\d.]+ m?s)|([\d,]+) {name}', line[0])
         return found[1] or found[2] if found else '0'
 
-    numbers = {key: find(name) for key, name in NUMBERS.items()}
+    metrics = {key: find(name) for key, name in METRICS.items()}
     lost = re.search(r'([\d,]+) of [\d,]+ acknowledged writes? lost', text)
-    return {**numbers, 'lost_writes': lost[1]} if lost else numbers  # if the reason has it, the line has not
+    return {**metrics, 'lost_writes': lost[1]} if lost else metrics  # if the reason has it, the line has not
 
 
-def numbers_in_table(text, run):
+def metrics_in_table(text, run):
     rows = [re.split(r'(?: \(\d+ s\))?  +', line.strip()) for line in text.splitlines()]
     heads, cells = (next((row for row in rows if row[0] == first), []) for first in ('fault', run))
     cells = [cell.lstrip('>') if head == 'downtime' else cell for head, cell in zip(heads, cells)]  # a lower bound
-    return {key: cell.rstrip('+') if cell[0].isdigit() else '0' for key, name in NUMBERS.items()
+    return {key: cell.rstrip('+') if cell[0].isdigit() else '0' for key, name in METRICS.items()
             for head, cell in zip(heads, cells) if head.startswith(name)}
 
 
 def read_text(text, run):
     verdicts = re.findall(r'^(PASS|FAIL|OPEN|ERROR) ', text, re.M)
-    return verdicts[-1], numbers_in_table(text, run) or numbers_in_words(text)
+    return verdicts[-1], metrics_in_table(text, run) or metrics_in_text(text)
 
 
 def read_json(text, run):
@@ -90,7 +90,7 @@ def read_json(text, run):
     assert results['verdict'] == VERDICTS[results['exit']]
 
     summary, = (entry['summary'] for entry in results['runs'] if entry['name'] == run)
-    return results['verdict'], {key: summary[key] for key in NUMBERS}
+    return results['verdict'], {key: summary[key] for key in METRICS}
 
 
 def read_junit(text, run):
@@ -100,7 +100,7 @@ def read_junit(text, run):
 
     test = suite.find(f'testcase[@name="{run}"]')
     output = '\n'.join(part.get('message') or part.text for part in test)
-    return 'FAIL' if failures else 'OPEN or ERROR' if errors else 'PASS', numbers_in_words(output)
+    return 'FAIL' if failures else 'OPEN or ERROR' if errors else 'PASS', metrics_in_text(output)
 
 
 TAP_TO_JSON = r'''
@@ -121,7 +121,7 @@ def read_tap(text, run):
     verdicts = ['PASS'] + [test['yaml']['verdict'] for test in tests if not test['ok']]
 
     summary, = (test['yaml']['summary'] for test in tests if test['name'] == f'- {run}')
-    return verdicts[-1], {key: json.loads(summary[key]) for key in NUMBERS}
+    return verdicts[-1], {key: json.loads(summary[key]) for key in METRICS}
 
 
 READERS = {'json': read_json, 'text': read_text, 'junit': read_junit, 'tap': read_tap}
@@ -129,14 +129,14 @@ READERS = {'json': read_json, 'text': read_text, 'junit': read_junit, 'tap': rea
 
 # ---- playing ----
 
-def has_cue(folder, pattern, wanted):
+def is_triggered(folder, pattern, content):
     try:
-        return any(wanted in path.read_bytes() for path in folder.glob(pattern))
+        return any(content in path.read_bytes() for path in folder.glob(pattern))
     except OSError:  # temporary files come and go
         return False
 
 
-def play(case, form, folder):
+def execute(case, fmt, folder):
     """Returns the exit code and the output.  The command runs in folder/work."""
     for name in 'work', 'tmp':
         (folder / name).mkdir(parents=True)
@@ -145,29 +145,29 @@ def play(case, form, folder):
 
     command, *words = (NOTEBOOK if word == 'NOTEBOOK' else word for word in case.command.split())
     with open(folder / 'out', 'w') as out, open(folder / 'errors', 'w') as errors:
-        process = subprocess.Popen(['ringleader', command, '--format', form, *words],
+        process = subprocess.Popen(['ringleader', command, '--format', fmt, *words],
                                    cwd=folder / 'work', stdout=out, stderr=errors,
                                    env={**os.environ, 'TMPDIR': str(folder / 'tmp')})
     try:
-        deadline = time.monotonic() + PATIENCE_S
-        while case.cue and process.poll() is None and not has_cue(folder, *case.cue):
-            assert time.monotonic() < deadline, f'never seen: {case.cue}'
+        deadline = time.monotonic() + TIMEOUT_S
+        while case.trigger and process.poll() is None and not is_triggered(folder, *case.trigger):
+            assert time.monotonic() < deadline, f'never seen: {case.trigger}'
             time.sleep(0.1)
-        if case.cue:
+        if case.trigger:
             process.send_signal(signal.SIGINT)
-        code = process.wait(PATIENCE_S)
+        code = process.wait(TIMEOUT_S)
     finally:
         process.kill()
 
     code = 128 - code if code < 0 else code
     output = (folder / 'out').read_text('utf-8')
-    assert code == case.exit, f'{form}: exit {code}\n{output}{(folder / "errors").read_text("utf-8")}'
+    assert code == case.exit, f'{fmt}: exit {code}\n{output}{(folder / "errors").read_text("utf-8")}'
     return code, output
 
 
-def explain(path, form, folder):
-    done = subprocess.run(['ringleader', 'explain', '--format', form, path], cwd=folder / 'work',
-                          capture_output=True, encoding='utf-8', timeout=PATIENCE_S)
+def explain(path, fmt, folder):
+    done = subprocess.run(['ringleader', 'explain', '--format', fmt, path], cwd=folder / 'work',
+                          capture_output=True, encoding='utf-8', timeout=TIMEOUT_S)
     return done.returncode, done.stdout
 
 
@@ -183,43 +183,43 @@ def is_same_number(shown, exact):
     return abs(int(digits.replace('.', '')) * last_digit - (exact or 0)) < last_digit
 
 
-def compare(form, outcome, run, due_exit, due_numbers):
+def compare(fmt, outcome, run, expected_exit, expected_metrics):
     code, output = outcome
-    assert code == due_exit, f'{form}: exit {code}, not {due_exit}\n{output}'
+    assert code == expected_exit, f'{fmt}: exit {code}, not {expected_exit}\n{output}'
 
-    verdict, numbers = READERS[form](output, run)
-    assert VERDICTS[code] in verdict, f'{form}: {verdict}, but exit {code}\n{output}'
-    for key, due in due_numbers.items():
-        assert numbers and is_same_number(numbers[key], due), f'{form}: {key} is not {due}\n{output}'
+    verdict, metrics = READERS[fmt](output, run)
+    assert VERDICTS[code] in verdict, f'{fmt}: {verdict}, but exit {code}\n{output}'
+    for key, expected in expected_metrics.items():
+        assert metrics and is_same_number(metrics[key], expected), f'{fmt}: {key} is not {expected}\n{output}'
 
 
-def check(case, plays):
+def check(case, outcomes):
     """`plays` has the folder and the future outcome of each format."""
-    saved_folder, saved = plays['json']
-    _, saved_numbers = read_json(saved.result()[1], case.run)
+    saved_folder, saved = outcomes['json']
+    _, saved_metrics = read_json(saved.result()[1], case.run)
     is_simulated = not case.command.startswith('survey')
-    retold_exit = 3 if case.cue else case.exit
-    trace_exit = 0 if case.cue and is_simulated else retold_exit  # a later run was interrupted
+    explain_exit = 3 if case.trigger else case.exit
+    trace_exit = 0 if case.trigger and is_simulated else explain_exit  # a later run was interrupted
 
-    for form, (folder, future) in plays.items():
-        outcome, numbers = future.result(), saved_numbers
+    for fmt, (folder, future) in outcomes.items():
+        outcome, metrics = future.result(), saved_metrics
         if not is_simulated:
-            _, numbers = read_json(explain(case.trace, 'json', folder)[1], case.trace)
+            _, metrics = read_json(explain(case.trace, 'json', folder)[1], case.trace)
 
-        are_shown = form in case.has_numbers
-        compare(form, outcome, case.run, case.exit, numbers if are_shown else {})
-        compare(form, explain('../out', form, saved_folder), case.run, retold_exit,
-                saved_numbers if are_shown else {})
+        are_shown = fmt in case.has_metrics
+        compare(fmt, outcome, case.run, case.exit, metrics if are_shown else {})
+        compare(fmt, explain('../out', fmt, saved_folder), case.run, explain_exit,
+                saved_metrics if are_shown else {})
         if case.trace:
-            compare(form, explain(case.trace, form, folder), case.trace, trace_exit,
-                    numbers if are_shown else {})
+            compare(fmt, explain(case.trace, fmt, folder), case.trace, trace_exit,
+                    metrics if are_shown else {})
 
         left = os.listdir(folder / 'work') + os.listdir(folder / 'tmp')
-        assert left == ['ringleader-failure-1'] * (case.exit == 1), f'{form}: has left {left}'
+        assert left == ['ringleader-failure-1'] * (case.exit == 1), f'{fmt}: has left {left}'
 
     # The transcript shows that there was something to compare.
-    facts = [f'{key} {number if is_simulated else "N"}' for key, number in saved_numbers.items()
-             if number and (is_simulated or (not case.cue and key != 'failover_us'))]
+    facts = [f'{key} {number if is_simulated else "N"}' for key, number in saved_metrics.items()
+             if number and (is_simulated or (not case.trigger and key != 'failover_us'))]
     print(f'{case.command.split()[0]}: {VERDICTS[case.exit]}', f'exit {case.exit}', *facts, sep=', ')
 
 
@@ -227,13 +227,13 @@ def main():
     signal.signal(signal.SIGINT, signal.default_int_handler)  # or children may inherit "ignore"
 
     with ThreadPoolExecutor(len(CASES) * len(READERS)) as pool:
-        def start(case, form):
-            folder = Path(f'{CASES.index(case)}-{form}').resolve()
-            return folder, pool.submit(play, case, form, folder)
+        def start(case, fmt):
+            folder = Path(f'{CASES.index(case)}-{fmt}').resolve()
+            return folder, pool.submit(execute, case, fmt, folder)
 
-        plays = [{form: start(case, form) for form in READERS} for case in CASES]
-        for case, its_plays in zip(CASES, plays):
-            check(case, its_plays)
+        outcomes = [{fmt: start(case, fmt) for fmt in READERS} for case in CASES]
+        for case, case_outcomes in zip(CASES, outcomes):
+            check(case, case_outcomes)
 
 
 main()

@@ -24,6 +24,6 @@ def client_of_master():
     return _sentinels.master_for(NAME)
 
 
-def say(line):
+def log(line):
     """Prints with a single write, so that the lines of threads do not mix."""
     os.write(1, f"{line}\n".encode())

@@ -25,7 +25,7 @@ QUEUE.mkdir(exist_ok=True)
 
 def produce():
     for job in itertools.count():
-        cluster.say(f"accepted {job}")
+        cluster.log(f"accepted {job}")
         (QUEUE / str(job)).touch()
         time.sleep(0.1)
 
@@ -44,7 +44,7 @@ def work():
             try:
                 master.sadd("results", job)
             except redis.RedisError as error:
-                cluster.say(f"ERROR {error}")
+                cluster.log(f"ERROR {error}")
                 if options.drops:
                     (QUEUE / str(job)).unlink()
                 if late_job is None and len(finished) >= options.repeats:
@@ -55,7 +55,7 @@ def work():
 
             (QUEUE / str(job)).unlink()
             finished.append(job)
-            cluster.say(f"finished {job}")
+            cluster.log(f"finished {job}")
 
 
 produce() if options.role == "producer" else work()

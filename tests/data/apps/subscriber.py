@@ -23,7 +23,7 @@ while True:
         time.sleep(0.2)
         while message := inbox.get_message():
             if message["type"] == "message":
-                cluster.say("received")
+                cluster.log("received")
     except redis.RedisError:
         inbox = None
         time.sleep(0.2)

@@ -32,9 +32,9 @@ def work(client):
     while True:
         try:
             for _ in range(options.burst):
-                cluster.say(f"{options.says}: {client.incr('orders')}")
+                cluster.log(f"{options.says}: {client.incr('orders')}")
         except redis.RedisError as error:
-            cluster.say(f"ERROR {error}")
+            cluster.log(f"ERROR {error}")
             pause_s = options.pause_after_error or pause_s
         time.sleep(pause_s)
 

@@ -11,11 +11,11 @@ for line in sys.stdin:
     m = json.loads(line)
     src, b = m["src"], m["body"]
     kind, timer, out = b["type"], {}, []
-    patience = {"wake_in_ms": 150 + m["seed"] % 150}
+    timeout = {"wake_in_ms": 150 + m["seed"] % 150}
     if kind == "init":
         me, nodes = b["node_id"], b["node_ids"]
         others = [n for n in nodes if n != me]
-        role, leader, votes, timer = "follower", None, {}, patience
+        role, leader, votes, timer = "follower", None, {}, timeout
         term, vote = b["stored"] or [0, None]
         send(src, type="init_ok", in_reply_to=b["msg_id"])
     elif "memory" in m:
@@ -23,18 +23,18 @@ for line in sys.stdin:
     before = [term, vote]
 
     if b.get("term", 0) > term:
-        role, leader, votes, term, vote, timer = "follower", None, {}, b["term"], None, patience
+        role, leader, votes, term, vote, timer = "follower", None, {}, b["term"], None, timeout
     if kind == "resign" and role == "leader":
         out = [(others[m["seed"] % len(others)], "stand now")]
     elif (kind == "wake" or kind == "stand now" and b["term"] == term) and role != "leader":
-        role, leader, votes, term, vote, timer = "candidate", None, {me: 1}, term + 1, me, patience
+        role, leader, votes, term, vote, timer = "candidate", None, {me: 1}, term + 1, me, timeout
         out = [(n, "ask") for n in others]
     elif kind == "ask" and b["term"] == term and vote in (None, src):
-        vote, timer, out = src, patience, [(src, "vote")]
+        vote, timer, out = src, timeout, [(src, "vote")]
     elif kind == "vote" and b["term"] == term and role == "candidate":
         votes[src] = 1
     elif kind == "beat" and b["term"] == term:
-        role, leader, votes, timer = "follower", src, {}, patience
+        role, leader, votes, timer = "follower", src, {}, timeout
 
     if len(votes) > len(nodes) / 2 or kind == "wake" and role == "leader":
         role, leader, votes, timer = "leader", me, {}, {"wake_in_ms": 50}

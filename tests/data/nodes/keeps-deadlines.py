@@ -16,7 +16,7 @@ def send(dest, **body):
 for line in sys.stdin:
     message = json.loads(line)
     sender, body, now = message["src"], message["body"], message["now_ms"]
-    kind, timer, say, to = body["type"], {}, None, []
+    kind, timer, out_type, to = body["type"], {}, None, []
     later = now + TIMEOUT + message["seed"] % 150
     if kind == "init":
         name, nodes = body["node_id"], body["node_ids"]
@@ -42,22 +42,22 @@ for line in sys.stdin:
             role, leader, heard, deadline = "follower", None, {}, later
         elif now >= deadline:
             heard, deadline = {name: 1}, now + TIMEOUT
-        say, to = "beat", others if role == "leader" else []
+        out_type, to = "beat", others if role == "leader" else []
     elif kind == "wake" and now >= deadline:
         role, leader, heard, deadline, term, vote = "candidate", None, {name: 1}, later, term + 1, name
-        say, to = "ask", others
+        out_type, to = "ask", others
     elif kind == "ask" and body["term"] == term and vote in (None, sender):
-        vote, deadline, say, to = sender, later, "vote", [sender]
+        vote, deadline, out_type, to = sender, later, "vote", [sender]
     elif kind == "beat" and body["term"] == term:
-        role, leader, heard, deadline, say, to = "follower", sender, {}, later, "ack", [sender]
+        role, leader, heard, deadline, out_type, to = "follower", sender, {}, later, "ack", [sender]
     elif (kind, role) in (("vote", "candidate"), ("ack", "leader")) and body["term"] == term:
         heard[sender] = 1
     if role == "candidate" and len(heard) > len(nodes) / 2:
-        role, leader, heard, deadline, say, to = "leader", name, {name: 1}, now + TIMEOUT, "beat", others
+        role, leader, heard, deadline, out_type, to = "leader", name, {name: 1}, now + TIMEOUT, "beat", others
 
     if [term, vote] != stored:
         send("ringleader", type="store", value=[term, vote])
     for node in to:
-        send(node, type=say, term=term)
+        send(node, type=out_type, term=term)
     send("ringleader", type="state", role=role, term=term, leader=leader,
          memory=[role, leader, heard, deadline, tick, term, vote], **timer)

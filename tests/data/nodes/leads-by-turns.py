@@ -11,11 +11,11 @@ for line in sys.stdin:
     m = json.loads(line)
     src, b = m["src"], m["body"]
     kind, timer, out = b["type"], {}, []
-    patience = {"wake_in_ms": 200 + m["seed"] % 150}
+    timeout = {"wake_in_ms": 200 + m["seed"] % 150}
     if kind == "init":
         me, nodes = b["node_id"], b["node_ids"]
         others = [n for n in nodes if n != me]
-        role, leader, changing, ready, timer = "follower", None, {}, {}, patience
+        role, leader, changing, ready, timer = "follower", None, {}, {}, timeout
         view = b["stored"] or 0
         send(src, type="init_ok", in_reply_to=b["msg_id"])
     elif "memory" in m:
@@ -25,7 +25,7 @@ for line in sys.stdin:
     late = kind == "wake" and role != "leader"
     if late or b.get("view", 0) > view:  # leave the view, and say so
         view = view + 1 if late else b["view"]
-        role, leader, changing, ready, timer = "follower", None, {me: 1}, {}, patience
+        role, leader, changing, ready, timer = "follower", None, {me: 1}, {}, timeout
         out = [(n, "change") for n in others]
     primary = nodes[view % len(nodes)]
     if b.get("view") == view:
@@ -34,7 +34,7 @@ for line in sys.stdin:
         elif kind == "ready" and leader is None:
             ready[src] = 1
         elif kind == "start":
-            role, leader, changing, ready, timer = "follower", src, {}, {}, patience
+            role, leader, changing, ready, timer = "follower", src, {}, {}, timeout
             out = []
     if len(changing) > len(nodes) / 2:  # enough have left the old view
         changing = {}

@@ -14,14 +14,14 @@ for line in sys.stdin:
     sender, body = message["src"], message["body"]
     if body["type"] == "init":
         name, nodes = body["node_id"], body["node_ids"]
-        lots = {name: message["seed"]}
+        priorities = {name: message["seed"]}
         send(sender, type="init_ok", in_reply_to=body["msg_id"])
         for node in nodes:
             if node != name:
-                send(node, type="lot", lot=lots[name])
+                send(node, type="lot", lot=priorities[name])
     elif "memory" in message:
-        lots = message["memory"]
+        priorities = message["memory"]
     if body["type"] == "lot":
-        lots[sender] = body["lot"]
-    leads = len(lots) == len(nodes) and lots[name] == max(lots.values())
-    send("ringleader", type="state", role="leader" if leads else "follower", term=1, memory=lots)
+        priorities[sender] = body["lot"]
+    leads = len(priorities) == len(nodes) and priorities[name] == max(priorities.values())
+    send("ringleader", type="state", role="leader" if leads else "follower", term=1, memory=priorities)

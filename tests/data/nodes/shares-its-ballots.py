@@ -11,11 +11,11 @@ for line in sys.stdin:
     m = json.loads(line)
     src, b = m["src"], m["body"]
     kind, timer, out = b["type"], {}, []
-    patience = {"wake_in_ms": 150 + m["seed"] % 200}
+    timeout = {"wake_in_ms": 150 + m["seed"] % 200}
     if kind == "init":
         me, nodes = b["node_id"], b["node_ids"]
         others = [n for n in nodes if n != me]
-        lead, follow, promises, timer = False, None, {}, patience
+        lead, follow, promises, timer = False, None, {}, timeout
         promised = b["stored"] or 0  # the highest ballot I have promised to
         send(src, type="init_ok", in_reply_to=b["msg_id"])
     elif "memory" in m:
@@ -24,11 +24,11 @@ for line in sys.stdin:
 
     if kind == "wake" and not lead:
         promised += 1
-        follow, promises, timer = None, {me: 1}, patience
+        follow, promises, timer = None, {me: 1}, timeout
         out = [(n, "prepare") for n in others]
     elif kind in ("prepare", "beat") and ballot >= promised:
         if ballot > promised or kind == "beat":
-            lead, follow, promises, timer = False, None, {}, patience
+            lead, follow, promises, timer = False, None, {}, timeout
         promised = ballot
         if kind == "prepare":
             out = [(src, "promise")]

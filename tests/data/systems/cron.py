@@ -12,7 +12,7 @@ import socket
 import sys
 import time
 
-PERIOD_S, MANNER = float(sys.argv[1]), sys.argv[2]
+PERIOD_S, MODE = float(sys.argv[1]), sys.argv[2]
 store = socket.create_connection(("localhost", 6379)).makefile("rw")
 
 
@@ -30,12 +30,12 @@ def run(tick, periods=0.15):
 
 for tick in itertools.count(int(time.time() / PERIOD_S) + 1):
     time.sleep(max(tick * PERIOD_S - time.time(), 0))
-    if MANNER != "lockless" and not claim(tick):
+    if MODE != "lockless" and not claim(tick):
         continue
 
-    if MANNER == "once" and tick % 4 == 0:
+    if MODE == "once" and tick % 4 == 0:
         run(tick, 1.75)
-    elif MANNER != "forgetful" or tick % 4 != 0:
+    elif MODE != "forgetful" or tick % 4 != 0:
         run(tick)
-    if MANNER == "again" and tick % 3 == 0:
+    if MODE == "again" and tick % 3 == 0:
         run(tick - 2)

@@ -25,7 +25,7 @@ needed = 0 if "careless" in options else 1  # other nodes; the tests have three 
 
 
 def serve():
-    numbers, heard_s, held, waiting, told_s = 0, {}, {}, {}, 0
+    numbers, heard_s, held, waiting, sent_s = 0, {}, {}, {}, 0
     link.bind(("", 7000))
     link.settimeout(0.1)
     while True:
@@ -35,23 +35,23 @@ def serve():
         except OSError:
             word = None
 
-        now_s, news = time.monotonic(), 0
+        now_s, new_bits = time.monotonic(), 0
         is_primary = sum(now_s - last_s < 1.5 for last_s in heard_s.values()) >= needed
         if word == b"have":
             heard_s[sender], held[sender] = now_s, int(value, 16)
             numbers |= held[sender]
         elif word == b"write" and is_primary:
-            news, waiting[int(value)] = 1 << int(value), sender
-            numbers |= news
+            new_bits, waiting[int(value)] = 1 << int(value), sender
+            numbers |= new_bits
         elif word == b"state":
             link.sendto(b"leader" if is_primary else b"non-primary", sender)
         elif word == b"read":
             link.sendto(b"%x" % numbers, sender)
 
-        if news or now_s > told_s + 0.1:
-            told_s = now_s
+        if new_bits or now_s > sent_s + 0.1:
+            sent_s = now_s
             for peer in os.environ["PEERS"].split():
-                link.sendto(b"have %x" % (news if "forgetful" in options else numbers), (peer, 7000))
+                link.sendto(b"have %x" % (new_bits if "forgetful" in options else numbers), (peer, 7000))
         for number in [number for number in waiting if sum(bits >> number & 1 for bits in held.values()) >= needed]:
             link.sendto(b"%d" % number, waiting.pop(number))
 

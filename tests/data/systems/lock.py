@@ -17,9 +17,9 @@ import threading
 import time
 import urllib.request
 
-STORE, MANNER = sys.argv[1:]
+STORE, MODE = sys.argv[1:]
 # Long enough that a machine which stalls does not cost the lock before the test's own fault does.
-LEASE_S, TIMEOUT_S = 8, None if MANNER == "careless" else 5
+LEASE_S, TIMEOUT_S = 8, None if MODE == "careless" else 5
 NAME = f"{os.environ['NODE']}-{os.getpid()}"
 
 
@@ -71,15 +71,15 @@ while not lock.acquire():
     time.sleep(0.1)
 
 stopping = threading.Event()
-if MANNER == "early":
+if MODE == "early":
     signal.signal(signal.SIGTERM, lambda *_: stopping.set())
-if MANNER == "careless":
+if MODE == "careless":
     threading.Thread(target=keep_renewing, daemon=True).start()
 
 for batch in itertools.count(1):
     if stopping.is_set():
         break
-    if MANNER != "careless" and not lock.renew():
+    if MODE != "careless" and not lock.renew():
         sys.exit("the lock is lost")
     print("processing batch", batch)
     time.sleep(0.1)

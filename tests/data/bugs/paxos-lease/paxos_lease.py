@@ -72,7 +72,7 @@ class Node:
         m = self.m
         self.send("ringleader", type="store", value=[m.promised, m.accepted, m.chosen])
 
-    def tell(self, dest, **body):
+    def send_to(self, dest, **body):
         """A message between the roles of one node does not cross the network."""
         if dest == self.name:
             self.dispatch(dest, body)
@@ -81,10 +81,10 @@ class Node:
 
     def broadcast(self, **body):
         """The local acceptor comes first, so that a ballot is durable before others see it."""
-        self.tell(self.name, **body)
+        self.send_to(self.name, **body)
         for peer in self.names:
             if peer != self.name:
-                self.tell(peer, **body)
+                self.send_to(peer, **body)
 
     def quorum(self):
         if MISTAKE == "half-is-a-quorum":
@@ -108,7 +108,7 @@ class Node:
         return self.m.accepted[1] != proposer and self.grant_clock() < self.m.grant_until
 
     def refuse(self, proposer, ballot):
-        self.tell(proposer, type="refuse", ballot=ballot, promised=self.m.promised)
+        self.send_to(proposer, type="refuse", ballot=ballot, promised=self.m.promised)
 
     def on_prepare(self, src, body):
         m, ballot = self.m, body["ballot"]
@@ -118,7 +118,7 @@ class Node:
         if ballot > m.promised:
             m.promised = ballot
             self.store()
-        self.tell(src, type="promise", ballot=ballot)
+        self.send_to(src, type="promise", ballot=ballot)
 
     def on_propose(self, src, body):
         m, ballot = self.m, body["ballot"]
@@ -142,7 +142,7 @@ class Node:
             self.stand_back()
             if body["chosen"] >= m.chosen and body["chosen"][1] == src:
                 self.learn(body["chosen"], src if body["renewal"] else None)
-        self.tell(src, type="accept", ballot=ballot, asked=body["asked"])
+        self.send_to(src, type="accept", ballot=ballot, asked=body["asked"])
 
     # The learner follows.
 
@@ -242,7 +242,7 @@ class Node:
                 self.time_phase()
                 for peer in self.names:
                     if peer not in m.promises and peer not in m.refusals:
-                        self.tell(peer, type="prepare", ballot=m.ballot)
+                        self.send_to(peer, type="prepare", ballot=m.ballot)
                 return
         self.prepare()
 

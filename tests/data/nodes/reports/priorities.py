@@ -16,7 +16,7 @@ def send(dest, **body):
 for line in sys.stdin:
     message = json.loads(line)
     sender, body = message["src"], message["body"]
-    kind, timer, say, to = body["type"], {}, None, []
+    kind, timer, out_type, to = body["type"], {}, None, []
     if kind == "init":
         name, nodes = body["node_id"], body["node_ids"]
         others, last = [node for node in nodes if node != name], nodes[-1]
@@ -27,34 +27,34 @@ for line in sys.stdin:
         role, leader, votes, target, term, vote = message["memory"]
     stored = [term, vote]
     rank = lambda node: 1 if node == last else 2
-    patience = {"wake_in_ms": (150 if name == last else 400) + message["seed"] % 150}
+    timeout = {"wake_in_ms": (150 if name == last else 400) + message["seed"] % 150}
     if kind == "init":
-        timer = patience
+        timer = timeout
 
     if body.get("term", 0) > term:
-        role, leader, votes, term, vote, timer = "follower", None, {}, body["term"], None, patience
+        role, leader, votes, term, vote, timer = "follower", None, {}, body["term"], None, timeout
         lower = kind == "ask" and MISTAKE != ["only-by-timer"]
     else:
         lower = False
     if kind == "wake" and role != "leader":
-        timer = patience
+        timer = timeout
         if rank(name) >= target:
             role, leader, votes, term, vote = "candidate", None, {name: 1}, term + 1, name
-            say, to = "ask", others
+            out_type, to = "ask", others
         target = 1
     elif kind == "ask" and body["term"] == term and vote in (None, sender) and rank(sender) >= target:
-        vote, timer, say, to = sender, patience, "vote", [sender]
+        vote, timer, out_type, to = sender, timeout, "vote", [sender]
     elif kind == "vote" and body["term"] == term and role == "candidate":
         votes[sender] = 1
     elif kind == "beat" and body["term"] == term:
-        role, leader, votes, target, timer = "follower", sender, {}, 2, patience
+        role, leader, votes, target, timer = "follower", sender, {}, 2, timeout
     target = 1 if lower else target
     if len(votes) > len(nodes) / 2 or kind == "wake" and role == "leader":
-        role, leader, votes, timer, say, to = "leader", name, {}, {"wake_in_ms": 50}, "beat", others
+        role, leader, votes, timer, out_type, to = "leader", name, {}, {"wake_in_ms": 50}, "beat", others
 
     if [term, vote] != stored:
         send("ringleader", type="store", value=[term, vote])
     for node in to:
-        send(node, type=say, term=term)
+        send(node, type=out_type, term=term)
     send("ringleader", type="state", role=role, term=term, leader=leader,
          memory=[role, leader, votes, target, term, vote], **timer)

@@ -17,7 +17,7 @@ for line in sys.stdin:
     message = json.loads(line)
     sender, body, now = message["src"], message["body"], message["now_ms"]
     kind, out, more = body["type"], [], {}
-    patience = PROMISE + 20 + message["seed"] % 200
+    timeout = PROMISE + 20 + message["seed"] % 200
     if kind == "init":
         name, nodes = body["node_id"], body["node_ids"]
         others = [node for node in nodes if node != name]
@@ -25,7 +25,7 @@ for line in sys.stdin:
         term, vote = body["stored"] or [0, None]
         # Before the crash I may have promised something.
         promised = 0 if MISTAKE == ["restart"] else now + PROMISE
-        more["wake_in_ms"] = patience - PROMISE if MISTAKE == ["restart"] else patience
+        more["wake_in_ms"] = timeout - PROMISE if MISTAKE == ["restart"] else timeout
         send(sender, type="init_ok", in_reply_to=body["msg_id"])
     elif "memory" in message:
         role, leader, votes, acks, term, vote, promised = message["memory"]
@@ -35,18 +35,18 @@ for line in sys.stdin:
         kind, body = "ignored", {}
     if body.get("term", 0) > term:
         if role == "leader":
-            more["wake_in_ms"] = patience
+            more["wake_in_ms"] = timeout
         role, leader, votes, acks, term, vote = "follower", None, {}, {}, body["term"], None
     if kind == "wake" and role != "leader":
         role, leader, votes, term, vote = "candidate", None, {name: 1}, term + 1, name
-        more["wake_in_ms"], out = patience, [(node, "ask", {}) for node in others]
+        more["wake_in_ms"], out = timeout, [(node, "ask", {}) for node in others]
     elif kind == "ask" and body["term"] == term and vote in (None, sender):
-        vote, more["wake_in_ms"], out = sender, patience, [(sender, "vote", {})]
+        vote, more["wake_in_ms"], out = sender, timeout, [(sender, "vote", {})]
     elif kind == "vote" and body["term"] == term and role == "candidate":
         votes[sender] = 1
     elif kind == "beat" and body["term"] == term:
         role, leader, votes, promised = "follower", sender, {}, now + PROMISE
-        more["wake_in_ms"], out = patience, [(sender, "ack", {"sent": body["sent"]})]
+        more["wake_in_ms"], out = timeout, [(sender, "ack", {"sent": body["sent"]})]
     elif kind == "beat":
         out = [(sender, "later", {})]
     elif kind == "ack" and body["term"] == term and role == "leader":
@@ -61,7 +61,7 @@ for line in sys.stdin:
 
     if [term, vote] != stored:
         send("ringleader", type="store", value=[term, vote])
-    for node, say, fields in out:
-        send(node, type=say, term=term, **fields)
+    for node, out_type, fields in out:
+        send(node, type=out_type, term=term, **fields)
     send("ringleader", type="state", role=role, term=term, leader=leader,
          memory=[role, leader, votes, acks, term, vote, promised], **more)

@@ -32,14 +32,14 @@ def ask(*words):
         return None
 
 
-def say(role):
+def report(role):
     Path("/run/new").write_text(role)
     os.rename("/run/new", ROLE)
 
 
 def start():
     if NODE == STORE:
-        say("store")
+        report("store")
         os.execvp("redis-server", ["redis-server", "--protected-mode", "no", "--save", ""])
     stop, until = [], 0
     signal.signal(signal.SIGTERM, lambda *_: stop.append(time.monotonic()))
@@ -54,10 +54,10 @@ def start():
             until = began + TTL - 0.7
         elif time.monotonic() > until and MISTAKE != ["never-recovers"]:
             until = 0
-        say(f"leader {until}" if until and MISTAKE != ["never-recovers"] else
+        report(f"leader {until}" if until and MISTAKE != ["never-recovers"] else
             "leader inf" if until else "follower")
         time.sleep(0.1)
-    say("follower")
+    report("follower")
     release()
 
 
