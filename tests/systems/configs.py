@@ -17,8 +17,11 @@ node.NODES[:] = "ABC"  # as for the verb `describe`
 
 
 def configured(name, *words, files=()):
-    """Returns the adapter as the first node would see it. `files` has the text for each value of
-    --config, such as "B:redis.conf": a dictionary, or a list of pairs if a value repeats."""
+    """Returns the adapter as the first node would see it.
+
+    `files` maps each value of --config, such as "B:redis.conf", to its text. It is a dictionary, or
+    a list of pairs if a value repeats.
+    """
     files = list(files.items() if isinstance(files, dict) else files)
     with tempfile.TemporaryDirectory() as folder:
         copies = [Path(folder, str(number)) for number in range(len(files))]
@@ -34,7 +37,7 @@ def configured(name, *words, files=()):
 
 
 def head_values(system, key):
-    """Returns the values of the lines `# KEY: VALUE` with which the adapter describes itself."""
+    """Returns the values of the adapter's `# KEY: VALUE` header lines."""
     lines = description.head(system).splitlines()
     return [line.removeprefix(f"# {key}: ") for line in lines if line.startswith(f"# {key}: ")]
 

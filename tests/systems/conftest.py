@@ -25,7 +25,7 @@ def pytest_addoption(parser):
 
 
 def pytest_collection_modifyitems(items):
-    """A test that applies to none of the chosen systems is dropped, and not reported as skipped."""
+    """Drops tests that apply to none of the selected systems, instead of reporting them as skipped."""
 
     def has_no_parameters(item):
         reasons = (marker.kwargs.get("reason", "") for marker in item.iter_markers("skip"))
@@ -56,7 +56,7 @@ def skip_unless_required(reason):
 
 @functools.cache
 def is_missing(system):
-    """Any other error than a missing installation is left for the test to find."""
+    """Returns whether the system is not installed. Other errors are left for the test to find."""
     command = [PROGRAM, "run", "-", "--dry-run", "--", system]
     done = subprocess.run(command, input="0s end", capture_output=True, text=True)
     return "is not installed" in done.stderr

@@ -20,8 +20,8 @@ ADAPTERS = ROOT / "src/adapters"
 PROGRAM = Path(os.getenv("RINGLEADER", ROOT / "build/ringleader")).resolve()
 ENVIRONMENT = os.environ | {
     "LC_ALL": "C.UTF-8",
-    "RINGLEADER_ASSUME_QUIET": "1",  # or the load of other tests could make a FAIL inconclusive
-    "SOURCE_TREE": str(ROOT),  # of /tmp, a node sees only what its environment names
+    "RINGLEADER_ASSUME_QUIET": "1",  # otherwise the load of other tests could make a FAIL inconclusive
+    "SOURCE_TREE": str(ROOT),  # a node sees only the parts of /tmp that its environment names
 }
 
 NOTEBOOK = "tests/data/systems/notebook.py"  # a small fake system that stores writes
@@ -123,7 +123,7 @@ class Cli:
                 process.wait()
                 print(self.read("stderr") + self.read("stdout"))
 
-            assert "Sanitizer" not in self.read("stderr")  # its exit code can be that of a FAIL
+            assert "Sanitizer" not in self.read("stderr")  # a crash can have the exit code of a FAIL
             assert os.listdir(sandboxes) == []
             wait_for(lambda: not processes_in(sandboxes))
 

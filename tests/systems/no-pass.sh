@@ -1,6 +1,7 @@
 #!/bin/bash
-# no-pass.sh COMMAND LEADERS [WAYS]: gives no-election.sh to `survey` or `test` in each way in, or in those that match a pattern.
-# It prints for each whether it has been turned down, and for one of the right reasons.
+# no-pass.sh COMMAND LEADERS [PATTERN]: runs `survey` or `test` on no-election.sh through each
+# matching interface.
+# Prints each interface's name, after NOT unless it was rejected for an expected reason.
 export LEADERS=$2
 it=$PWD/tests/data/systems/no-election.sh store="--store tests/data/systems/idle-store.sh" folder=$1-$2
 mkdir "$folder"

@@ -1,5 +1,5 @@
-# For bash, at the top of the repository: services on real lock libraries, for `make systems`.
-# What has to be built goes into $BUILD/services.
+# Services on real lock libraries, for `make systems`. Source it in bash, from the repository's root.
+# Build products go into $BUILD/services.
 #
 # `prepare_service NAME` sets the array `service` to its command.  It returns MISSING if its
 # library is not installed, and 1 if a build fails.

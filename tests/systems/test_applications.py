@@ -1,5 +1,8 @@
-"""Applications beside a Redis failover. Most tests come in pairs: an application with a bug, and
-its corrected twin. `pytest -k twin` runs all those that must pass."""
+"""Applications during a Redis failover.
+
+Most tests come in pairs: an application with a bug, and its corrected twin. `pytest -k twin` runs
+all those that must pass.
+"""
 
 # slow: it waits for real clusters.
 # quiet: a steady load needs a share of the processor, and six clusters take one from others.
@@ -21,8 +24,8 @@ READ_ONLY = "You can't write against a read only replica"
 SAVES = "--works 'order saved'"
 JOBS = r"--begins 'accepted (?<job>\d+)' --ends 'finished (?<job>\d+)'"
 
-# It is quicker than the row `kill`, which goes on to revive the node. It ends as soon as the cluster
-# serves, so the run has to wait for the application by itself.
+# Quicker than the row `kill`, which also revives the node. The scenario ends as soon as the cluster
+# serves, so the run itself must wait for the application.
 FAILOVER = """
     0s  kill leader
     +0s expect leader in others within 120s

@@ -1,4 +1,4 @@
-"""Which node gets which file of --config, with Redis as the example, and Redis's own format."""
+"""How the files of --config are assigned to nodes, using Redis, and Redis's file format."""
 
 import pytest
 from configs import assignment, configured, head_values

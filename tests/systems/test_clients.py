@@ -1,4 +1,4 @@
-"""What the clients measure, on small fake systems."""
+"""Client measurements, on small fake systems."""
 
 # slow: it waits for real clusters.
 
@@ -13,14 +13,14 @@ ISOLATE_LEADER = """
     +9s heal
 """
 
-# Stores every write, answers no lookup, and records the environment of the outside client.
+# Stores every write, answers no lookup, and records the environment of the external client.
 BLIND_CLIENT = """
 [ $1 = read ] && exec cat numbers
 [ $1$NODE = writeoutside ] && echo "$(uname -n) $IP ${NUMBER-no number}, peers $PEERS" > variables
 while read -r n; do [ $1 = write ] && echo $n >> numbers && echo yes || echo unknown; done
 """
 
-# Once the file `go` exists, A repeats a write, B exits, and the outside client hangs.
+# Once the file `go` exists, A repeats a write, B exits, and the external client hangs.
 FAULTY_CLIENT = """
 [ $1 = read ] && exec cat numbers
 while read -r n; do
@@ -36,8 +36,8 @@ done
 
 
 @pytest.fixture
-def stateless_system(cli):
-    """A system that names its client, has one outside, and stores no data."""
+def no_data(cli):
+    """A system that declares its client, has an external client, and stores no data."""
     lines = cli.read(NOTEBOOK).splitlines(keepends=True)
     head = "# outside-client: yes\n# client: a pen\n# client-timeout: 300ms\n# stores-data: no\n"
     cli.write("slate.py", "".join([*lines[:2], head, *lines[2:]]))
@@ -73,8 +73,8 @@ def test_fresh_reads_do_not_pass_if_no_lookup_is_answered(cli):
     assert cli.read("variables") == "outside 10.77.0.100 no number, peers A B\n"
 
 
-def test_a_system_without_data_reports_its_client_and_no_lost_writes(cli, stateless_system):
-    run = cli.run(f"-n 2 -- {stateless_system}", "1s end")
+def test_a_system_without_data_reports_its_client_and_no_lost_writes(cli, no_data):
+    run = cli.run(f"-n 2 -- {no_data}", "1s end")
     text = cli.explain(run.trace)
 
     assert run["exit"] == PASS
@@ -83,10 +83,10 @@ def test_a_system_without_data_reports_its_client_and_no_lost_writes(cli, statel
     assert "measured with a pen and a timeout of 300 ms" in text
 
 
-def test_a_client_that_exits_hangs_or_repeats_a_write_is_reported(cli, stateless_system):
+def test_a_client_that_exits_hangs_or_repeats_a_write_is_reported(cli, no_data):
     cli.write("faulty", FAULTY_CLIENT)
     cli.write("s.ring", '1s note ready to go\n+0s expect log A "seen" within 300s\n+2s end\n')
-    with cli.start(f"run s.ring -n 2 --client 'sh faulty' --trace t.jsonl -- {stateless_system}") as process:
+    with cli.start(f"run s.ring -n 2 --client 'sh faulty' --trace t.jsonl -- {no_data}") as process:
         wait_for(lambda: "ready to go" in cli.read("stdout"))
         cli.write("go", "")
         wait_for(lambda: "outside client has been waiting" in cli.read("stdout"))

@@ -1,4 +1,4 @@
-"""Runs with --config: their JSON and their nodes. config.txt has what is printed."""
+"""Runs with --config: their JSON results and their nodes. config.txt covers the text output."""
 
 import pytest
 from lib import USAGE

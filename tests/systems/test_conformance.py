@@ -31,12 +31,12 @@ class Cluster:
 @dataclass(frozen=True)
 class Adapter:
     comparison: str
-    cannot_fail_over: Cluster  # is added to `healthy`; it must start and serve clients
-    logged_reason: str | None  # a pattern for a line that it quotes; None: the servers log none
+    cannot_fail_over: Cluster  # added to `healthy`; the cluster must still start and serve clients
+    logged_reason: str | None  # a pattern for the quoted log line, or None if the servers log none
     healthy: Cluster = Cluster()
 
 
-TWO_NODES = Cluster("-n 2")  # the survivor is no majority
+TWO_NODES = Cluster("-n 2")  # the survivor is not a majority
 
 SENTINEL = Adapter(
     LOCAL_READ,

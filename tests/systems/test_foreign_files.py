@@ -33,7 +33,7 @@ OWN_FILES = {
 
 
 def rejection(system, path):
-    """Returns the error for a file that the system takes for foreign, or None."""
+    """Returns the error if the system rejects the file as foreign, or None."""
     try:
         configured(system, files={"given": path.read_text()})
     except UsageError as error:

@@ -1,4 +1,4 @@
-"""Services that keep a lock in a real store."""
+"""Services that hold a lock in a real store."""
 
 # slow: it waits for real clusters.
 # workers: 2

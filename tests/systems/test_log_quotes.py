@@ -8,7 +8,7 @@ import re
 import pytest
 from lib import A_LEADS, FAIL, INCONCLUSIVE, PASS
 
-# A leads for good. The others complain about that whenever A is down or silent.
+# A always leads. The others log errors whenever A is down or silent.
 ERROR_LOGGER = r"""#!/bin/sh
 # system: A complainer
 # client: none
@@ -46,7 +46,7 @@ def test_the_lines_of_the_failed_phase_reach_every_format_without_secrets(cli):
     for text in texts:
         assert "Unable to AUTH to MASTER: ************ password=****" in text
         assert "masterauth" in text  # the advice
-        assert "RDB format version" not in text  # the baseline had that, too
+        assert "RDB format version" not in text  # it was also logged during the baseline
         assert "-phrase" not in text and "\x1b" not in text
     assert "<b>" not in cli.read("out.html")
     assert "-phrase" not in cli.read("out.jsonl")
@@ -67,7 +67,7 @@ def test_the_same_lines_do_not_affect_a_pass(cli):
 
 @pytest.mark.slow
 def test_an_inconclusive_row_quotes_its_undecided_phase(cli):
-    """Nobody has said how long a failover may take, so the missed deadline is no failure."""
+    """No failover time was specified, so the missed deadline is not a failure."""
     line = "7:X 03 Mar 2025 01:00:00.100 # -failover-abort-no-good-slave master m 10.77.0.1 6379"
     start = f"""while sleep 0.3; do
         [ $NODE = A ] && touch $SHARED_DIR/alive

@@ -62,7 +62,7 @@ class TestPartition:
 
     def test_the_old_master_serves_stale_reads(self, run):
         assert run["clients"]["longest_stale"]["server"] == "A"
-        assert all(event["node"] for event in run.events("stale"))  # not to the outside client
+        assert all(event["node"] for event in run.events("stale"))  # but not for the external client
 
     def test_explain_finds_the_same_in_the_trace(self, cli, run):
         text = cli.explain(run.trace, "-v")

@@ -1,4 +1,4 @@
-"""`survey` from the command line to what it saves. unit/bench/survey_row.c covers the rules."""
+"""`survey` end to end, from the command line to the saved files."""
 
 # slow: it waits for many small clusters.
 # workers: 3
@@ -15,7 +15,7 @@ RELUCTANT = "tests/data/systems/reluctant.sh"
 SERVICE = "--store tests/data/systems/idle-store.sh --works job --overlap 0 --set idle=300ms"
 WORK = "while echo job; do sleep 0.1; done"
 FLOCK = f"""-- sh -c 'flock $IDLE_FILE sh -c "{WORK}"'"""  # a crash frees this lock
-MKDIR = f"-- sh -c 'until mkdir $IDLE_FILE.d 2> /dev/null; do sleep 1; done; {WORK}'"  # not this
+MKDIR = f"-- sh -c 'until mkdir $IDLE_FILE.d 2> /dev/null; do sleep 1; done; {WORK}'"  # a crash does not free this lock
 
 
 def rerun(cli, row, arguments):

@@ -5,13 +5,13 @@
     1 A begins, 2 A ends   instead of `works`, for --begins and --ends
     5 A pause              likewise resume, stop and start
     5 A waits              for the store
-    5 A exits WORDS...     its last words
+    5 A exits WORDS...     its stderr tail
     5 A says WORDS...      a line of work with these words; \\e is the escape character
     5 D role WORD          of a node of the store
     5 do STATEMENT...      a command
     9 end
 
-The copies are A, B and C; the argument is the number of the store's nodes.  All is ready at 2.5 s.
+The instances are A, B and C; the argument is the number of the store's nodes.  All is ready at 2.5 s.
 """
 import json
 import sys

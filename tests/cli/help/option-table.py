@@ -30,7 +30,7 @@ INPUTS = {
     "logs": "redis.log",
     "results": "results.json",
 }
-# For each command: what it always gets, and what makes a simulation short and repeatable.
+# Per command: the fixed arguments, and those that make a simulation short and deterministic.
 COMMANDS = {
     "dashboard": ("--no-terminal --keys screen.keys --scenario '1s kill leader; 2s revive all'",
                   "--engine sim --seed 1 --nodes 3 --at 3s --trace t.jsonl"),
@@ -52,7 +52,7 @@ FILES = {
 # This is checked after all options and before any node starts.
 DEAD_END = "--keep /dev/null/dead-end"
 IDLE_PROGRAM = "-- sh data/nodes/fixed-leader.sh"
-# What only repeats the command line is no effect.
+# Output that only echoes the command line does not count as an effect.
 ECHO = re.compile(r'^(\{"type":"header"|ringleader \d| *to repeat:).*', re.M)
 
 
@@ -97,14 +97,14 @@ def baseline(*line):
 
 
 def check_cell(command, subject, option, context, expected):
-    """Returns what is wrong, or None."""
+    """Returns an error message, or None."""
     is_simulated = subject in ("election", "program")
     always, simulation = COMMANDS[command]
     is_affordable = subject != "program" or command == "explain" or (command == "run" and os.getenv("ALL") == "1")
     compares = expected == "E" and is_affordable
     line = [always, simulation if is_simulated else "", (INPUTS if command == "explain" else SUBJECTS)[subject], context]
     if command == "dashboard" and is_simulated and not compares:
-        line += ["--record -", IDLE_PROGRAM if subject == "program" else ""]  # it is refused after the start
+        line += ["--record -", IDLE_PROGRAM if subject == "program" else ""]  # rejected after the start
     elif command != "explain" and not compares:
         line.append(DEAD_END)
 

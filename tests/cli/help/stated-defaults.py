@@ -1,4 +1,4 @@
-"""Holds the defaults that --help and `list settings` state against what the commands do.
+"""Checks that the defaults in --help and `list settings` are the ones that the commands use.
 
 A default is stated as "(default VALUE" or "; for programs VALUE". Each needs a row in TRIED or in
 UNSEEN, so a new one fails this test until it has been tried.
@@ -13,7 +13,7 @@ CHECK = "--only model -n 2 --set kills=0 --format json"
 SCREEN = "--engine sim --seed 1 --set progress=done --no-terminal --keys screen.keys"
 FOLLOWER = """while read -r line; do echo '{"dest":"ringleader","body":{"type":"state","role":"follower"}}'; done"""
 
-# command, option, is it the default for programs?, another value, the other arguments
+# command, option, whether the default is for programs, another value, other arguments
 TRIED = [
     ("run", "nodes", False, "4", SIM),
     ("run", "quorum", False, "none", SIM),
@@ -39,10 +39,10 @@ TRIED = [
     ("explain", "format", False, "tap", "short.jsonl"),
 ]
 
-# No quick output shows these. Help prints them from the very value that the code reads.
+# No quick output shows these. The help prints them from the same value that the code reads.
 UNSEEN = {"memory", "timeout", "terms", "progress", "max-lost", "timeouts", "tells"}
 
-# What differs from run to run, or only tells what the command line was.
+# Output that varies between runs, or only echoes the command line.
 NOISE = re.compile(r'"(seconds|search_us|bytes|options)":[^,]*| in [0-9.]+ s|"command":"[^"]*"')
 
 
@@ -53,7 +53,7 @@ def output(*words):
 
 
 def settings_of(command):
-    """Returns the parts of `list settings` that are about the command."""
+    """Returns the sections of `list settings` that apply to the command."""
     parts = re.split(r"\n(?=[A-Z])", SETTINGS)
     return "\n".join(part for part in parts if part.startswith(f"For `{command}`")
                      or command in ("run", "test") and not part.startswith("For `"))
@@ -64,7 +64,7 @@ def as_arguments(option, value):
 
 
 def stated_defaults(command):
-    """Returns {(option, is it for programs?): value}."""
+    """Returns {(option, for_programs): value}."""
     found = {}
     section = REFERENCE.split(f"## ringleader {command} ")[1].split("\n#")[0]
     text = "\n".join([settings_of(command), re.sub(r"`(.*)`\n:", r"  \1", section), output(command, "--help")])
@@ -81,7 +81,7 @@ def stated_defaults(command):
 
 
 def shown(command, option, text):
-    """Of a run in real time only the engine can be compared."""
+    """For a real-time run, only the engine can be compared."""
     return re.findall(r'"engine":"\w+"', text) if (command, option) == ("run", "engine") else text
 
 

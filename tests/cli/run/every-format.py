@@ -1,9 +1,9 @@
 #!/usr/bin/env python3
-"""Plays a pass, a failure and an interruption through run, survey and test, in each format.
+"""Runs a pass, a failure and an interruption through run, survey and test, in each format.
 
-Each output is read back.  Its verdict must be that of the exit code, and its numbers those of its
-own trace and, on the simulator, of the other formats.  `explain` must tell the same of the saved
-JSON and of the trace.  No signal ends `explain`, so for it an interruption is OPEN.
+Each output is parsed. Its verdict must match the exit code, and its metrics must match its trace
+and, on the simulator, the other formats. `explain` must report the same for the saved JSON and the
+trace, except that an interrupted run is inconclusive.
 """
 import json
 import os
@@ -30,10 +30,10 @@ SCENARIOS = {'easy': '1s partition A | B C D E\n+0s expect leader B within 5s\n'
 class Case:
     command: str
     exit: int
-    run: str  # the run whose numbers are compared
+    run: str  # the run whose metrics are compared
     trace: str = None  # of that run
-    trigger: tuple = None  # SIGINT is sent as soon as a file of this pattern has these bytes
-    has_metrics: str = 'text json junit tap'  # the formats that show the numbers of that run
+    trigger: tuple = None  # (glob, bytes): SIGINT is sent once a matching file contains the bytes
+    has_metrics: str = 'text json junit tap'  # the formats that show the metrics of that run
 
 
 RUN = 'run --engine sim --seed 1 --jobs 1'
@@ -56,7 +56,7 @@ CASES = [
 ]
 
 
-# ---- Each reader returns the verdict of the whole, and the numbers of one run. ----
+# ---- readers: each returns the overall verdict and the metrics of one run ----
 
 def metrics_in_text(text):
     line = re.search(r'.*(failover|no new leader).* · .*', text)
@@ -69,7 +69,7 @@ def metrics_in_text(text):
 
     metrics = {key: find(name) for key, name in METRICS.items()}
     lost = re.search(r'([\d,]+) of [\d,]+ acknowledged writes? lost', text)
-    return {**metrics, 'lost_writes': lost[1]} if lost else metrics  # if the reason has it, the line has not
+    return {**metrics, 'lost_writes': lost[1]} if lost else metrics  # the line omits it if the reason has it
 
 
 def metrics_in_table(text, run):
@@ -127,7 +127,7 @@ def read_tap(text, run):
 READERS = {'json': read_json, 'text': read_text, 'junit': read_junit, 'tap': read_tap}
 
 
-# ---- playing ----
+# ---- running ----
 
 def is_triggered(folder, pattern, content):
     try:
@@ -174,7 +174,7 @@ def explain(path, fmt, folder):
 # ---- comparing ----
 
 def is_same_number(shown, exact):
-    """What is written for people is right to its last digit, and has no number for "none"."""
+    """Compares a displayed number to its last digit. Text output has no number for "none"."""
     if not isinstance(shown, str):
         return shown == exact
 
@@ -194,7 +194,7 @@ def compare(fmt, outcome, run, expected_exit, expected_metrics):
 
 
 def check(case, outcomes):
-    """`plays` has the folder and the future outcome of each format."""
+    """`outcomes` maps each format to its folder and the future of its result."""
     saved_folder, saved = outcomes['json']
     _, saved_metrics = read_json(saved.result()[1], case.run)
     is_simulated = not case.command.startswith('survey')

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""A web server on port 3000 that uses its two connections in turn, and prints nothing."""
+"""A web server on port 3000 that alternates between two connections, and prints nothing."""
 
 import argparse
 import itertools

@@ -1,4 +1,4 @@
-"""What the applications in this folder have in common."""
+"""Helpers shared by the applications in this folder."""
 
 import os
 
@@ -15,7 +15,7 @@ def master_address():
 
 
 def client_of(address):
-    """Returns a client that stays with this server, whatever becomes of it."""
+    """Returns a client that is pinned to one server."""
     return redis.Redis(*address, socket_timeout=TIMEOUT_S)
 
 

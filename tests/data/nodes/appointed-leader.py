@@ -1,4 +1,4 @@
-"""RIGHT. The second node asks the first to make it the leader.  Others may hear of that before it does."""
+"""Correct. The second node asks the first to appoint it. Others may learn the result before it does."""
 import json
 import sys
 

@@ -1,4 +1,4 @@
-"""WRONG: election safety. Raft's election that counts answers, not voters: a vote that arrives twice counts twice."""
+"""Violates election safety. Raft that counts replies instead of voters, so a duplicate counts twice."""
 import json
 import sys
 

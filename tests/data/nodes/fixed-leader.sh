@@ -1,4 +1,4 @@
-# A node for tests: A leads, the others follow it, and nothing ever happens.
+# A node program in which A always leads and the others follow.
 while read -r line; do
     case $line in
     *'"type":"init"'*)

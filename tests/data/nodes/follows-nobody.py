@@ -1,4 +1,4 @@
-"""WRONG. The last node leads.  The second once says that it follows the first, and takes it back."""
+"""Violates known leader. The last node leads, but the second briefly reports following the first."""
 import json
 import sys
 

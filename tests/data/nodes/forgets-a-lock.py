@@ -1,4 +1,4 @@
-"""WRONG (single leader). The last node gives out a lock, and after a crash gives it to another while a lease still runs."""
+"""Violates single leader. The last node grants a lock, and after a crash regrants it during a lease."""
 import json
 import sys
 

@@ -1,4 +1,4 @@
-"""RIGHT. Raft whose leader, as in etcd, tells another to stand, and leads until it hears of the new term."""
+"""Correct. Raft whose leader, as in etcd, keeps leading during a handover until it sees the new term."""
 import json
 import sys
 

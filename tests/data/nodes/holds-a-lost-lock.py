@@ -1,4 +1,4 @@
-"""WRONG (single leader). The first node keeps a lock for whoever leads; a holder that is cut off never doubts that it leads."""
+"""Violates single leader. The first node is a lock server; an isolated holder never steps down."""
 import json
 import sys
 

@@ -1,4 +1,4 @@
-"""RIGHT. Raft that counts its lives on disk, and gives a vote to one life of a candidate only."""
+"""Correct. Raft that stores an incarnation number, and votes for one incarnation of a candidate."""
 import json
 import sys
 

@@ -1,4 +1,4 @@
-"""RIGHT. The first node leads once all others follow it: they do so before it leads."""
+"""Correct. The first node starts leading only after all others follow it."""
 import json
 import sys
 

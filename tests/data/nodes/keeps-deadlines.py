@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""Raft's election as libraries write it: a tick every 50 ms, and deadlines on `now_ms`. A follower
-sticks to a leader that it has heard lately, and a leader that hears no majority steps down.
-Argument: the mistake `forgets` (the vote is not stored), or nothing.
+"""Raft's election as libraries write it: a tick every 50 ms, and deadlines on `now_ms`, with leader
+stickiness and check-quorum.
+Optional argument: the bug `forgets` (the vote is not stored).
 """
 import json
 import sys

@@ -1,4 +1,4 @@
-"""RIGHT. The second node leads, until the first chooses the last; what it tells it before fills a short link."""
+"""Correct. The second node leads until the first appoints the last, over a link that it has filled."""
 import json
 import sys
 

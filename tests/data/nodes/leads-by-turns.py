@@ -1,4 +1,4 @@
-"""RIGHT. As in Viewstamped Replication, node v mod n leads view v, once a majority has left the view before."""
+"""Correct. As in Viewstamped Replication, node v mod n leads view v once a majority has left view v-1."""
 import json
 import sys
 
@@ -23,7 +23,7 @@ for line in sys.stdin:
     before = view
 
     late = kind == "wake" and role != "leader"
-    if late or b.get("view", 0) > view:  # leave the view, and say so
+    if late or b.get("view", 0) > view:  # leave the view, and announce that
         view = view + 1 if late else b["view"]
         role, leader, changing, ready, timer = "follower", None, {me: 1}, {}, timeout
         out = [(n, "change") for n in others]

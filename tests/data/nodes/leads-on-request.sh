@@ -1,6 +1,6 @@
 #!/bin/sh
-# A leads from the start.  The others follow it, and lead beside it once they are told to stand.
-# With the argument `sometimes`, they obey only if the seed of that message is even.
+# A leads from the start. The others follow, but also claim leadership when they get `stand`.
+# With the argument `sometimes`, they do so only if the seed of that message is even.
 state='"role":"follower","leader":"A"'
 while read -r line; do
     case $1$line in

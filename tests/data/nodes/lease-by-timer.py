@@ -1,10 +1,10 @@
 #!/usr/bin/env python3
-"""A lease without terms and without a look at the clock: its safety rests on the lengths of timers.
+"""A lease without terms or clock readings, whose safety depends only on timer lengths.
 
-The last node grants the lease, and grants it to nobody else for KEEP ms, also after a start. The
-others ask every BEAT ms. A grant counts only until the next request, so less than BEAT ms of it are
-gone when it arrives, unless the node is paused, which it does not survive.
-Argument: the mistake `any-grant` (an old one counts, too), or nothing.
+The last node grants the lease, and grants it to no other node for KEEP ms, also after a start. The
+others request it every BEAT ms. A grant is valid only until the next request, so it is less than
+BEAT ms old on arrival. This is unsafe if a node is paused.
+Optional argument: the bug `any-grant` (old grants count too).
 """
 import json
 import sys

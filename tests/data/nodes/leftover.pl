@@ -1,16 +1,16 @@
 #!/usr/bin/perl
-# Raft's election without `memory`, in a language that starts quickly.  Its arguments say what a
+# Raft's election without `memory`, in a language that starts quickly.  Its arguments select what a
 # process carries over from one `init` to the next.  Each start adds a line to the file $STARTS.
 #
-# These are mistakes, which a process that outlived its node's crash would hide:
+# These are bugs, which a process that outlived its node's crash would hide:
 #   vote=plain, vote=pair, vote=by-term, vote=by-name   the vote is neither stored nor cleared
-#   term         nor is the term
-#   unset        it dies of a vote unless it has been a candidate
-# These are correct, for a crash ends the process:
+#   term         the term is neither stored nor cleared
+#   unset        it crashes on a vote unless it has been a candidate
+# These are correct, because a crash ends the process:
 #   exits=N      it exits at its Nth `init`; with 2 it is never reused
 #   file         term and vote are in a file in $NODE_DIR, which stays open
 #   beside       they are in a file that is named after $NODE_DIR
-#   led          once it has led, it begins each further life as the leader
+#   led          once it has led, it starts each later incarnation as the leader
 use strict;
 use warnings;
 
@@ -61,7 +61,7 @@ sub init {
     send_to('ringleader', 'init_ok', '"in_reply_to":1');
 }
 
-# Returns the time until the next wake, or 0 to keep the timer; what to say; and to whom.
+# Returns the time until the next wake (0 keeps the timer), the message type, and its recipients.
 sub step {
     my ($type, $sender, $its_term, $patience) = @_;
     if ($its_term > $term) {

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
-"""Raft's election as people write it for Maelstrom: with a clock and chance of its own, and without
-a word about ringleader, which sees by the messages alone who leads:
+"""Raft's election as people write it for Maelstrom: with its own clock and randomness. It knows
+nothing of ringleader, which infers the leader from the messages:
 
     ringleader --names n0 --set leader-sends=append_entries -- python3 tests/data/nodes/maelstrom.py
 """
@@ -50,7 +50,7 @@ class Raft:
             self.become("follower")
 
     def tick(self):
-        """The next heartbeat of a leader is due; others have heard none for too long."""
+        """Sends a leader's next heartbeat, or starts an election after the timeout."""
         if self.state == "leader":
             self.deadline = time.monotonic() + HEARTBEAT_S
             self.broadcast({"type": "append_entries", "term": self.term, "entries": []})

@@ -1,4 +1,4 @@
-"""RIGHT. A leader is known by its term and its name: of two in one term the later name counts, and deposes the other."""
+"""Correct. Leaders are ordered by (term, name), so of two in one term the later name deposes the other."""
 import json
 import sys
 

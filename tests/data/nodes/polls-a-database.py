@@ -1,6 +1,6 @@
-"""RIGHT. Whoever leads is written in a database, the first node: the others ask it now and then.
+"""Correct. The first node is a database that records the leader, and the others poll it.
 
-Somebody may follow the leader before that has asked.
+A node may follow the leader before the leader itself has polled.
 """
 import json
 import sys
@@ -24,7 +24,7 @@ for line in sys.stdin:
     elif kind == "leads":
         leader = body["leader"]
     elif kind in ("init", "wake"):
-        if name != nodes[0]:  # which only answers
+        if name != nodes[0]:  # the database only replies
             send(nodes[0], type="who leads")
             timer = {"wake_in_ms": 50 + message["seed"] % 450}
     role = "leader" if leader == name else "follower"

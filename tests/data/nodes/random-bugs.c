@@ -1,6 +1,5 @@
-/* Raft's election with the mistakes that its argument, a seed, draws:
- * tests/unit/bench/check_programs.c. Seed 0 has none, and seed 1 adds only pre-vote.  A mistake may
- * well be harmless. */
+/* Raft's election with random bugs, chosen by the seed in its argument, for the tests of the model
+ * checker. Seed 0 has no bugs, and seed 1 only adds pre-vote. A bug may be harmless. */
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -10,7 +9,7 @@ enum role { FOLLOWER, POLLING, CANDIDATE, LEADER };
 enum kind { WAKE, ASK, VOTE, BEAT, POLL, AYE, NO, INIT };
 static const char *const kinds[] = { "wake", "ask", "vote", "beat", "poll", "aye", "no", "init" };
 
-enum slip {
+enum effect {
     IGNORES,
     TAKES_ANY_TERM,
     TAKES_OLD_TERM,
@@ -25,14 +24,14 @@ enum slip {
     COUNTS_TWICE,
     SENDS_TWICE,
     EXITS,
-    SLIPS
+    EFFECT_COUNT
 };
 
-/* Each is made on one kind of line, in some roles, by all nodes or by one. */
-static struct mistake {
-    unsigned slip, kind, roles;
+/* A bug applies to one kind of message, in some roles, on all nodes or on one. */
+static struct bug {
+    unsigned effect, kind, roles;
     char only;
-} mistakes[3];
+} bugs[3];
 
 static struct {
     int role, term, count;
@@ -41,7 +40,7 @@ static struct {
 } me;
 static char name, out[2000];
 static int nodes;
-static unsigned slips, seed;
+static unsigned effects, seed;
 
 static unsigned draw(unsigned bound) {
     seed = seed * 1664525 + 1013904223;
@@ -49,11 +48,11 @@ static unsigned draw(unsigned bound) {
     return (seed >> 8) % bound;
 }
 
-static bool does(enum slip slip) {
-    return (slips >> slip & 1) != 0;
+static bool does(enum effect effect) {
+    return (effects >> effect & 1) != 0;
 }
 
-/* What follows `key` in the line, or "". */
+/* Returns the text after `key` in `line`, or "". */
 static const char *after(const char *line, const char *key) {
     const char *at = strstr(line, key);
     return at == NULL ? "" : at + strlen(key);
@@ -148,16 +147,16 @@ int main(int count, char **words) {
     const unsigned number = seed = count > 1 ? (unsigned)atoi(words[1]) : 0;
     const bool polls = number % 4 == 1;
     for (int i = 0; i < 3 && number > 1; i++) {
-        mistakes[i].slip = draw(SLIPS);
-        mistakes[i].kind = draw(2) == 0 ? ASK : draw(polls ? INIT : POLL);
-        mistakes[i].roles = draw(2) == 0 ? 15 : draw(16);
-        mistakes[i].only = draw(6) == 0 ? 'B' : 0;
+        bugs[i].effect = draw(EFFECT_COUNT);
+        bugs[i].kind = draw(2) == 0 ? ASK : draw(polls ? INIT : POLL);
+        bugs[i].roles = draw(2) == 0 ? 15 : draw(16);
+        bugs[i].only = draw(6) == 0 ? 'B' : 0;
     }
     for (char line[2000]; fgets(line, sizeof line, stdin) != NULL; write_state()) {
         enum kind kind = WAKE;
         while (kind < INIT && strncmp(after(line, "\"type\":\""), kinds[kind], 2) != 0)
             kind++;
-        slips = 0;
+        effects = 0;
         if (kind == INIT) {
             name = *after(line, "\"node_id\":\"");
             nodes = (int)(strcspn(after(line, "\"node_ids\":["), "]") + 1) / 4;
@@ -167,9 +166,9 @@ int main(int count, char **words) {
             continue;
         }
         read_memory(line);
-        for (const struct mistake *m = mistakes; m < mistakes + 3; m++) {
+        for (const struct bug *m = bugs; m < bugs + 3; m++) {
             if (m->kind == kind && (m->roles >> me.role & 1) != 0 && (!m->only || m->only == name))
-                slips |= 1u << m->slip;
+                effects |= 1u << m->effect;
         }
         if (does(EXITS) && me.role == LEADER)
             return 1;

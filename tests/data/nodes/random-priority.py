@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
-"""Each node draws a lot and shows it. A node leads if no other has a higher one, which is safe
-unless two draw the same of two thousand million."""
+"""Each node broadcasts a random number, and the highest leads. That is safe unless two nodes draw
+the same of two billion numbers.
+"""
 import json
 import sys
 

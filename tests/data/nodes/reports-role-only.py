@@ -1,4 +1,4 @@
-"""RIGHT. A vote binds for 400 ms, and a leader stops 300 ms after it last asked for votes and got them."""
+"""Correct. A vote binds for 400 ms, and a leader stops 300 ms after its last successful vote request."""
 import json
 import sys
 
@@ -14,8 +14,8 @@ for line in sys.stdin:
     if kind == "init":
         me, nodes = b["node_id"], b["node_ids"]
         others = [n for n in nodes if n != me]
-        end, asked, votes = 0, None, set()  # my lease ends then
-        bound_to, bound_until = None, now + 400  # I may have voted before a crash
+        end, asked, votes = 0, None, set()  # the end of the lease
+        bound_to, bound_until = None, now + 400  # it may have voted before a crash
         state["wake_in_ms"] = 400 + m["seed"] % 150
         send(src, type="init_ok", in_reply_to=b["msg_id"])
     lead = now < end

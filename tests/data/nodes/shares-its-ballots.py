@@ -1,4 +1,4 @@
-"""WRONG (election safety). Ballots as in Paxos, but two nodes may use the same number, and both get promises for it."""
+"""Violates election safety. Paxos ballots, but two nodes can get promises for the same number."""
 import json
 import sys
 
@@ -16,7 +16,7 @@ for line in sys.stdin:
         me, nodes = b["node_id"], b["node_ids"]
         others = [n for n in nodes if n != me]
         lead, follow, promises, timer = False, None, {}, timeout
-        promised = b["stored"] or 0  # the highest ballot I have promised to
+        promised = b["stored"] or 0  # the highest promised ballot
         send(src, type="init_ok", in_reply_to=b["msg_id"])
     elif "memory" in m:
         lead, follow, promises, promised = m["memory"]

@@ -1,5 +1,5 @@
-# Each change of a clock's rate lost up to a microsecond of its reading: set anew every
-# microsecond, A's clock stood still, and its lease outlasted the promises it rests on (S5).
+# Each rate change used to lose up to a microsecond. With a change every microsecond, A's clock
+# stood still, and its lease outlasted its votes (lease within votes).
 nodes 3
 quorum majority
 engine sim

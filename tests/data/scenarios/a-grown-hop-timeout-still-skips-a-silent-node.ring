@@ -1,5 +1,5 @@
 # Late acknowledgements double B's hop timeout until it exceeds the pre-vote interval. When A is
-# then cut off, B must still skip it and lead: `quorum none` has no direct fallback.
+# then isolated, B must still skip it and lead: `quorum none` has no direct fallback.
 nodes 2
 quorum none
 hop 1ms

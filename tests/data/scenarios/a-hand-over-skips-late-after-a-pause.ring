@@ -1,5 +1,5 @@
-# The late answer of the paused C makes B wait twice as long for a hop. So its
-# resignation is slow to pass the dead C, and the hand-over may take over 3R.
+# The late reply of the paused C doubles B's hop timeout. B's resignation is then slow to skip C,
+# which is down, so the handover may take more than three ring times.
 nodes 3
 quorum majority
 seed 2900

@@ -1,7 +1,7 @@
-# B was elected in term 2 and cut off before anybody heard: it comes back bound to itself in the
-# very term in which A leads, and needs a higher one to sign. The heartbeat that tells A so renews
-# its lease first (rule 4). Were the term raised before, that heartbeat would be one of an older
-# term, and with the shortest lease there is A would lead no more: deposed by a revival.
+# B won term 2 and was isolated before any node learned of it. It returns having voted for itself in
+# the term that A leads, so it needs a higher term. The heartbeat that reports this to A must renew
+# A's lease first (rule 4). If the term rose first, that heartbeat would be stale, and with the
+# shortest lease the revival would depose A.
 nodes 3
 quorum majority
 engine sim

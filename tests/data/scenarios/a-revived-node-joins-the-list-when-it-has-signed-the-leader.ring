@@ -1,8 +1,8 @@
-# Two nodes lead in turn, each revived while the other leads. Who comes back has voted for itself
-# and signs for nobody else for P. It joins the active list only when it has signed the leader
-# since, P+H+R after its revival: were it to join after P, a heartbeat under way would come home
-# without the second signature that is needed from then on, and the shortest lease there is does
-# not outlast that. The revivals fall into each sixth of the interval of heartbeats.
+# Two nodes alternate as leader, each revived while the other leads. A revived node has voted for
+# itself, and votes for no other for the vote timeout. It must join the active list only after a further
+# heartbeat interval and ring time, once it has voted for the leader. Otherwise a heartbeat in flight
+# would return without the second vote that it now needs, and the shortest lease would expire.
+# The revivals cover each sixth of the heartbeat interval.
 nodes 2
 quorum active
 engine sim

@@ -1,5 +1,5 @@
-# The command is told before the leader's step: what is expected next must wait for that step, or
-# the old leader, which still seemed to lead, is the one that all agree on.
+# The command is logged before the leader handles it. The next expectation must wait for that step,
+# or it would be satisfied by agreement on the old leader.
 nodes 3
 engine sim
 

@@ -1,7 +1,7 @@
-# A late LEADER token of the same term came home after a newer one had renewed
-# the lease, and the lease was told again with the late token's signatures: S5,
-# "C's lease runs for another 224 ms, but only the promises of C last as long".
-# Shortened by random faults with --quorum active, seed 1176.
+# A late LEADER token of the same term returned after a newer one had renewed the
+# lease, and the lease was reported again with the late token's votes. That violated
+# lease within votes.
+# Shrunk from random faults with --quorum active, seed 1176.
 nodes 3
 quorum active
 engine sim

@@ -1,6 +1,6 @@
-# A leads by a list of itself alone, on a clock at half the speed: its lease of 2 s lasts 4 s.
-# B and C, cut off from it, come back to the list one after the other. With C the two have a
-# quorum without A, so C has to wait until A's lease is over: L/(1-rho), not L after B (S2).
+# A leads with an active list of only itself, on a clock at half speed, so its 2 s lease lasts 4 s.
+# B and C, partitioned from A, rejoin the list one after the other. Together they have a quorum without
+# A, so C must wait lease/(1-drift) after B, not just the lease, or single leader is violated.
 nodes 3
 quorum active
 engine sim

@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 # system: A caller
-"""B keeps one idle TCP connection to A, and each of the two reports as its role how the last one has ended.
+"""B keeps an idle TCP connection to A. Each reports, as its role, how the last connection ended.
 
-A is `fresh` in a life that began with an empty disk, and else `again`.  C only leads.
+A is `fresh` if it started with an empty disk, and `again` otherwise. C only leads.
 """
 import os
 import signal
@@ -52,7 +52,7 @@ while node == "B":
         time.sleep(0.05)
         continue
     call.recv(1)
-    report(word)  # so that a scenario goes on only when the next connection stands
+    report(word)  # so that a scenario waits until the next connection is established
     word = end_of(call)
     if word == "closed":
         report(word)

@@ -1,11 +1,11 @@
 #!/usr/bin/env python3
-"""cron.py PERIOD MANNER - a job that is due every PERIOD seconds, and is claimed in Redis.
+"""cron.py PERIOD MODE - a job that is due every PERIOD seconds, and is claimed in Redis.
 
-Its MANNER is one of:
-    once         each tick runs once, if late; every fourth takes longer than the period
+MODE is one of:
+    once         each tick runs once, possibly late; every fourth takes longer than the period
     again        with every third tick an earlier one runs again, as if its acknowledgement was lost
     forgetful    every fourth tick is claimed and does not run
-    lockless     each copy runs each tick
+    lockless     each instance runs each tick
 """
 import itertools
 import socket

@@ -13,7 +13,7 @@ LEADS = Path("/run/leads")
 
 
 class Duel(System):
-    """Two nodes that fence when they are told to. The one that has shot last leads, and at first A."""
+    """Two nodes that fence on request. A leads at first, and then the node that fenced last."""
 
     title = "A duel"
     nodes = 2
@@ -41,7 +41,7 @@ class Duel(System):
 
     @action
     def aim(self):
-        """Asks a slow device, and goes down before that acts."""
+        """Sends a request to a slow device, and goes down before the device acts."""
         device = socket.socket(socket.AF_UNIX)
         device.connect("\0ringleader-fence")
         device.sendall(f"off {PEERS[0]} 1000\n".encode())

@@ -1,9 +1,9 @@
 """An election over UDP, whose leader prints `I lead` ten times a second.
 
 Each node promises its vote to one node at a time.  A node leads while a majority has promised.
-An argument plants a mistake:
+An argument selects a bug:
   no-majority   one vote is enough
-  no-promise    a node votes for whoever asks
+  no-promise    a node grants every request
   eager         each node leads in its first second
 """
 import os
@@ -36,9 +36,9 @@ def received():
 
 
 started = time.monotonic()
-promised, promised_at = None, started  # an earlier life may have promised, too
-outranked_at = started  # when a node that comes before this one last asked for votes
-votes = {}  # when each was asked for
+promised, promised_at = None, started  # an earlier incarnation may have voted
+outranked_at = started  # when a higher-ranked node last requested votes
+votes = {}  # when each vote was requested
 
 while True:
     for sender, word, stamp in received():

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # system: An inspector
 # client: none
-"""B reports as its role what it finds of its cable and its disk, and C only leads.
+"""B reports the state of its cable and disk as its role. C only leads.
 
 B learns of its carrier from netlink, as keepalived does.  When its disk is full, it tries what a
 program may do there, and prints which calls fail.  A exits when it cannot append to a file.
@@ -100,7 +100,9 @@ def try_calls():
 
 
 def is_connected():
-    """It reaches C, and still has the permanent ARP entries of both other nodes, the outside client and an application."""
+    """Returns whether the node reaches C, and still has the permanent ARP entries of both other
+    nodes, the external client and an application.
+    """
     with socket.socket() as call:
         call.settimeout(0.2)
         return call.connect_ex(("C", 7000)) == 0 and Path("/proc/net/arp").read_text().count(" 0x6 ") == 4

@@ -6,10 +6,10 @@
 # ports: 7000=ledger
 """Every member that hears from a majority is a primary, and acknowledges a number once a majority has it.
 
-The nodes tell each other all that they have, as the bits of one integer.  An arbiter does so too, but takes no
+The nodes exchange all their numbers, as the bits of one integer.  An arbiter does so too, but takes no
 writes.  A proxy has no ledger: its client writes to A.
 
-Options: `careless` members need no majority, and with `forgetful` they tell only what is new.
+Options: `careless` members need no majority, and with `forgetful` they send only new numbers.
 """
 import os
 import socket
@@ -57,7 +57,7 @@ def serve():
 
 
 def ask(request):
-    """Returns the server's answer, or None.  Each request has a socket of its own, so that a late answer is dropped."""
+    """Returns the server's reply, or None. Each request has its own socket, so a late reply is dropped."""
     with socket.socket(type=socket.SOCK_DGRAM) as asking:
         asking.settimeout(2)
         try:

@@ -1,9 +1,9 @@
 #!/usr/bin/env python3
-"""lock.py STORE MANNER - a service that does a job under a lock in Redis or etcd.
+"""lock.py STORE MODE - a service that does a job under a lock in Redis or etcd.
 
-It finds Redis at localhost, and etcd in ETCD_ENDPOINTS.  Its MANNER is one of:
+It finds Redis at localhost, and etcd in ETCD_ENDPOINTS.  MODE is one of:
     careful      it renews the lock before each batch, and ends if it cannot
-    careless     it renews the lock in a thread, and works whatever becomes of that
+    careless     it renews the lock in a thread, and keeps working even if that fails
     early        as careful, but on SIGTERM it gives the lock up and then works for another 0.5 s
 """
 import base64
@@ -18,7 +18,7 @@ import time
 import urllib.request
 
 STORE, MODE = sys.argv[1:]
-# Long enough that a machine which stalls does not cost the lock before the test's own fault does.
+# Long enough that a slow machine does not lose the lock before the test's fault.
 LEASE_S, TIMEOUT_S = 8, None if MODE == "careless" else 5
 NAME = f"{os.environ['NODE']}-{os.getpid()}"
 
@@ -84,7 +84,7 @@ for batch in itertools.count(1):
     print("processing batch", batch)
     time.sleep(0.1)
 
-# It goes on until a successor has come, so that the overlap does not depend on the machine's load.
+# Keep working until there is a successor, so that the overlap does not depend on load.
 lock.release()
 while not lock.ask("EXISTS job"):
     time.sleep(0.02)

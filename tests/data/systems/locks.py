@@ -14,7 +14,7 @@ ENV, ME, LEASE_S = os.environ, uuid.uuid4().hex, 5
 # Each of these waits for the lock, and then yields once for each batch while it holds it.
 
 def mariadb():
-    """It locks a row, under a name that the server does not know, in a database that it lacks."""
+    """Locks a row, using a user name and a database that the server does not have."""
     import pymysql
     cursor = pymysql.connect(host=ENV["MYSQL_HOST"], port=int(ENV["MYSQL_PORT"]), user="shop",
                              password="secret", database="orders").cursor()
@@ -24,7 +24,7 @@ def mariadb():
 
 
 def postgres():
-    """The same, at localhost."""
+    """Like the above, through localhost."""
     import psycopg2
     cursor = psycopg2.connect("postgresql://shop:secret@localhost/orders").cursor()
     while True:

@@ -6,7 +6,7 @@
 # optional-target: resign
 # required-target: follow
 #
-# A leads for ever.  Each verb prints what it has been given.
+# A always leads. Each verb prints its arguments.
 
 case $1 in
 version) echo Mirror 1.0 ;;

@@ -1,5 +1,5 @@
 #!/bin/bash
-# The nodes in $LEADERS lead, whatever happens, and no other ever does.  The argument is the way in which they say so.
+# The nodes in $LEADERS always lead, and no other ever does. The argument selects how they report it.
 leads() { [[ $LEADERS == *$NODE* ]]; }
 
 # json_node [FIELD]

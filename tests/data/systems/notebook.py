@@ -2,10 +2,10 @@
 # system: A notebook
 # ports: 7000=notes
 # remedy lost-on-restart: keep the file
-"""A leads for ever, and writes down each number that it is sent.
+"""A always leads, and stores each number that it receives.
 
-Options: `forgetful` begins each life with an empty file, `no-sync` writes to a journal instead of calling fsync,
-and with `stale` the `lookup` beside B finds nothing.
+Options: `forgetful` empties the file at each start, `no-sync` writes to a journal instead of
+calling fsync, and with `stale` a `lookup` on B finds nothing.
 """
 import os
 import signal

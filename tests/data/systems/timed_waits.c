@@ -1,5 +1,5 @@
 /* A node for tests/systems/clocks.txt.  It waits for a time of day in every way that Linux
- * has, and reads the time in every way.  What it finds goes to its log, and how far it has come to
+ * has, and reads the time in every way.  It writes its results to its log, and its progress to
  * the file `role`.  Nothing here depends on speed: a wait must only end, and never too early. */
 #define _GNU_SOURCE
 #include <errno.h>
@@ -90,7 +90,7 @@ static void *waiter(void *argument) {
         clock_nanosleep(CLOCK_REALTIME, TIMER_ABSTIME, &until, NULL);
     }
 
-    /* A timerfd is set anew at a step, which may cost it some microseconds. */
+    /* A timerfd is rearmed at a step, which may cost it some microseconds. */
     if (now_ns(CLOCK_REALTIME) < deadline_ns - MS)
         printf("%s ended too early\n", names[way]);
     return NULL;
@@ -109,7 +109,7 @@ static void set_role(const char *role) {
     rename("role.new", "role");
 }
 
-/* Waits for so long in the first `ways` ways, and meanwhile has this role, unless it is NULL. */
+/* Waits in each of the first `ways` ways, and meanwhile reports `role`, unless it is NULL. */
 static void wait_in(int ways, int64_t span_ns, const char *role) {
     deadline_ns = now_ns(CLOCK_REALTIME) + span_ns;
     for (intptr_t way = 0; way < ways; way++)

@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
-# system: Two rivals
+# system: Two competitors
 # nodes: 2
 # failover: 1s 75s
-"""A leads until it is restarted.  What happens then is the option:
+"""A leads until it is restarted.  The option selects what happens then:
 
 twins      A and B both lead for ever, and each keeps the numbers of its own client
 deserted   the same, but both clients write to B
@@ -11,7 +11,7 @@ flapping   no restart is needed: the lead changes hands every 0.6 s from the beg
 slow       the same, but only four times
 leaderless nobody leads from the beginning
 
-A read asks the last leader that answers, as a client would that looks for the newest primary.
+A read uses the last leader that replies, like a client that looks for the newest primary.
 """
 import os
 import socket
@@ -30,7 +30,7 @@ def leaders():
         return ""
     if option in ("flapping", "slow"):
         if not (shared / "A").exists():
-            return ""  # the turns count from A's `start`, which may run later than its `state`
+            return ""  # turns are timed from A's `start`, which may run after its `state`
         turn = int((time.time() - (shared / "A").stat().st_mtime) / 0.6)
         return "AB"[(turn if option == "flapping" else min(turn, 4)) % 2]
     if not (shared / "restarted").exists():
@@ -47,7 +47,7 @@ def start():
 
 
 def state():
-    # The restart is noted here, for on a busy machine `start` may run later than the first answer.
+    # Record the restart here, because on a busy machine `start` may run after the first reply.
     watched = shared / f"{node}.watched"
     (shared / "restarted" if watched.exists() else watched).touch()
     while True:

@@ -8,7 +8,7 @@
 # manager: sleep 7001
 # server: sleep 7000
 #
-# A leads for ever.  Each verb notes in the log that it has run.  The start command is the manager,
+# A always leads. Each verb logs that it has run.  The start command is the manager,
 # and leaves a server behind.  With the option `broken`, the step after the start fails.
 
 # note WORDS: a line in the node's log

@@ -1,7 +1,7 @@
 """A master lease on Multi-Paxos. Every node is proposer, acceptor and learner.
 
     python3 paxos_lease.py         is correct.
-    python3 paxos_lease.py NAME    makes the mistake of that name.
+    python3 paxos_lease.py NAME    has the bug of that name.
 
 A ballot is a pair [number, proposer]. In phase 1, a proposer collects promises from a majority.
 An acceptor promises nothing while it has granted the lease to another node. In phase 2, the
@@ -37,23 +37,23 @@ NO_BALLOT = [0, ""]
 
 
 class Memory:
-    """This is everything that a node knows, apart from the names of the nodes."""
+    """All of a node's state, apart from the node names."""
 
     def __init__(self):
         # These three ballots are durable.
         self.promised = NO_BALLOT  # The acceptor accepts nothing below this ballot.
         self.accepted = NO_BALLOT  # The last grant went to the proposer of this ballot.
-        self.chosen = NO_BALLOT  # This is the highest ballot that is known to have won a lease.
+        self.chosen = NO_BALLOT  # The highest ballot known to have won a lease.
 
         self.grant_until = 0
         self.master = None
 
         self.phase = "idle"  # The proposer is idle, or in the phase "prepare" or "propose".
         self.ballot = NO_BALLOT
-        self.highest = 0  # This is the highest ballot number that the node has seen.
+        self.highest = 0  # The highest ballot number seen.
         self.promises = {}
         self.refusals = {}
-        self.grants = {}  # For each acceptor, this has the start of its latest grant.
+        self.grants = {}  # The start of each acceptor's latest grant.
         self.lease_until = 0
         self.deadline = 0
 
@@ -97,7 +97,7 @@ class Node:
     def wait(self, at_least):
         self.m.deadline = self.now + at_least + self.seed % JITTER_MS
 
-    # The acceptor follows.
+    # ---- acceptor ----
 
     def grant_clock(self):
         if MISTAKE == "grant-by-wall-clock":
@@ -144,7 +144,7 @@ class Node:
                 self.learn(body["chosen"], src if body["renewal"] else None)
         self.send_to(src, type="accept", ballot=ballot, asked=body["asked"])
 
-    # The learner follows.
+    # ---- learner ----
 
     def learn(self, ballot, master):
         if ballot > self.m.chosen:
@@ -152,7 +152,7 @@ class Node:
             self.store()
         self.m.master = master
 
-    # The proposer follows.
+    # ---- proposer ----
 
     def stand_back(self):
         """The proposer gives up its round and its lease, and waits until a grant has expired."""
@@ -251,7 +251,7 @@ class Node:
             self.stand_back()
             self.wait(GRANT_MS + JITTER_MS)
 
-    # The start of a node and its event loop follow.
+    # ---- startup and event loop ----
 
     def on_init(self, src, body):
         self.name, self.names = body["node_id"], body["node_ids"]

@@ -11,10 +11,10 @@ import json
 import sys
 
 TTL_MS = 500
-DRIFT_MS = 17  # Two clocks that are each off by 1% part by 10 ms within a TTL, and both round to milliseconds.
+DRIFT_MS = 17  # Two clocks that are each off by 1% diverge by 10 ms within a TTL, and both round to milliseconds.
 RENEW_MS = 100
 ATTEMPT_MS = 200
-REFUSED_MS = 20  # After a refusal it waits only this long for the others, or two clients would block each other.
+REFUSED_MS = 20  # The wait for other replies after a rejection. Without it, two clients would block each other.
 BACKOFF_MS = (20, 220)
 
 MISTAKES = (
@@ -39,19 +39,19 @@ class Node:
         if MISTAKE == "restart-forgets-lock":
             self.lock = None
 
-        # Nobody knows for how long the node was down, so a lock from the disk gets a whole TTL.
+        # The downtime is unknown, so a lock loaded from disk gets a full TTL.
         self.expires = self.now + TTL_MS
 
         self.role = "follower"
         self.leader = None
         self.leader_until = 0
-        self.highest = 0       # This is the highest token that any replica has mentioned.
-        self.token = None      # This is the token of the present attempt or leadership.
+        self.highest = 0       # The highest token that any replica has reported.
+        self.token = None      # The token of the current attempt or leadership.
         self.started = 0
-        self.answers = {}      # A replica that holds our value maps to when we asked, one that refused to None.
+        self.answers = {}      # Maps each replica to the request time if it granted, or None if it rejected.
         self.lease_until = 0
         self.connected = {self.name: 1}
-        self.watchdog = None   # This is the token that is renewed periodically.
+        self.watchdog = None   # The token that is renewed periodically.
         self.competes = True
 
         self.back_off(extra=50)
@@ -83,7 +83,7 @@ class Node:
         if handler:
             handler(src, body)
 
-    # The following methods are the replica.
+    # ---- replica ----
 
     def holder(self):
         return self.lock if self.now < self.expires else None
@@ -129,7 +129,7 @@ class Node:
             self.lock = None
             self.store()
 
-    # The following methods are the client.
+    # ---- client ----
 
     def quorum(self):
         replicas = self.connected if MISTAKE == "quorum-of-connected" else self.names

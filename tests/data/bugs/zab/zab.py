@@ -1,6 +1,6 @@
 """ZooKeeper's leader election: fast leader election, then Zab's establishment of an epoch.
 
-`python3 zab.py` is correct. `python3 zab.py NAME` makes one of the mistakes in README.md.
+`python3 zab.py` is correct. `python3 zab.py NAME` has one of the bugs in README.md.
 
 The election only nominates a prospective leader. Safety rests on the epoch: a node promises each
 epoch to one leader, and a leader needs the promises of a quorum. There is no transaction log, so
@@ -34,20 +34,20 @@ def send(dest, kind, **fields):
 
 
 def is_quorum(others):
-    """Tells whether these other nodes and this one are a majority."""
+    """Returns whether these peers and this node are a majority."""
     return 2 * (len(others) + 1) > len(nodes)
 
 
 class Server:
-    """One member of the ensemble. Its attributes are all that it knows."""
+    """One member of the ensemble. Its attributes are its entire state."""
 
     def start(self, stored):
         self.accepted, self.promised_to, self.current = stored or (0, None, 0)
         if MISTAKE == "restart-forgets-accepted":
             self.accepted, self.promised_to = self.current, None
-        self.refused_for = 0  # This is the highest acceptedEpoch that a refusal has named.
+        self.refused_for = 0  # The highest acceptedEpoch reported in a rejection.
         self.round = 0
-        self.peers = {}  # This holds the latest notification of each peer.
+        self.peers = {}  # The latest notification of each peer.
         self.look()
 
     def store(self):
@@ -56,11 +56,11 @@ class Server:
     def enter(self, state, phase):
         self.state, self.phase = state, phase
         self.deadline = now + TIMEOUT
-        self.settled = None  # This vote had a quorum at the last tick.
-        self.epoch = None  # This epoch is being established, or has been.
+        self.settled = None  # The vote that had a quorum at the last tick.
+        self.epoch = None  # The epoch that is established, or being established.
         self.infos, self.learners, self.promises, self.synced = {}, {}, {}, {}
 
-    # This part is the fast leader election.
+    # ---- fast leader election ----
 
     def look(self):
         self.enter(LOOKING, None)
@@ -148,7 +148,7 @@ class Server:
                 limit = 60000
             self.interval = min(2 * self.interval, limit)
 
-    # This part is the follower's side of Zab.
+    # ---- Zab: follower ----
 
     def follow(self):
         self.enter(FOLLOWING, DISCOVERY)
@@ -203,7 +203,7 @@ class Server:
         elif self.phase != BROADCAST:
             self.answer_leader()
 
-    # This part is the leader's side of Zab.
+    # ---- Zab: leader ----
 
     def on_followerinfo(self, peer, body):
         if self.epoch is not None:
@@ -278,7 +278,7 @@ class Server:
         else:
             self.look()
 
-    # This part dispatches the messages and reports the state.
+    # ---- dispatch and state reports ----
 
     def handle(self, peer, body):
         kind = body["type"]

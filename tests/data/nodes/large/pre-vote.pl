@@ -1,6 +1,6 @@
 #!/usr/bin/perl
-# A right Raft that is not the gallery's: it asks whether it would win before it raises its term, answers
-# no as well as yes, and begins in term 1. With the argument `forgets` it does not store its vote.
+# A correct Raft that differs from the example: it has pre-vote, sends rejections as well as grants,
+# and starts in term 1. With the argument `forgets`, it does not store its vote.
 use strict;
 use warnings;
 use JSON::PP;

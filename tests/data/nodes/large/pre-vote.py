@@ -1,7 +1,9 @@
 #!/usr/bin/env python3
-"""A right Raft with pre-vote as in Ongaro's thesis (2014, section 9.6) and in etcd: a node asks about
-the next term, and nobody's term changes by that. Every request gets a reply, yes or no, and a node
-that has a leader says no."""
+"""A correct Raft with pre-vote, as in Ongaro's thesis (2014, section 9.6) and etcd.
+
+A pre-vote is for the next term, and changes no node's term. Every request gets a reply, and a node
+that has a leader rejects it.
+"""
 import json
 import sys
 
@@ -56,7 +58,7 @@ for line in sys.stdin:
 
     if [term, vote] != stored:
         send("ringleader", type="store", value=[term, vote])
-    for node, said in out:
-        send(node, **said)
+    for node, fields in out:
+        send(node, **fields)
     send("ringleader", type="state", role=role.replace("pre-candidate", "follower"), term=term, leader=leader,
          memory=[role, leader, pre_votes, term, vote], wake_in_ms=50 if role == "leader" else 150 + message["seed"] % 150)

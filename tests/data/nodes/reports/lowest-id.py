@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The lowest name heard lately leads, if a majority was heard.  One cut link gives two leaders."""
+"""The lowest recently seen name leads, if a majority was seen. One cut link gives two leaders."""
 import json
 import sys
 

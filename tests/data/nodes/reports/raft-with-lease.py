@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # Source:  vesoft-inc/nebula#5352: the correct version, in which a node votes for nobody for a while
 #          after its start.
-"""Raft's election with a lease for reads.  Argument: the mistake `restart`, or nothing."""
+"""Raft's election with a lease for reads. Optional argument: the bug `restart`."""
 import json
 import sys
 
@@ -23,7 +23,7 @@ for line in sys.stdin:
         others = [node for node in nodes if node != name]
         role, leader, votes, acks = "follower", None, {}, {}
         term, vote = body["stored"] or [0, None]
-        # Before the crash I may have promised something.
+        # The node may have supported a lease before the crash.
         promised = 0 if MISTAKE == ["restart"] else now + PROMISE
         more["wake_in_ms"] = timeout - PROMISE if MISTAKE == ["restart"] else timeout
         send(sender, type="init_ok", in_reply_to=body["msg_id"])

@@ -7,7 +7,7 @@
 # Source:  triggerdotdev/trigger.dev#3428: workers that hold a lock keep no data, so this file has
 #          no `write` and no `read`.
 """The last node is a Redis.  On the others a worker leads while it holds a key there.
-OPTION: a mistake: never-recovers, releases-early, or none;
+OPTION: a bug: never-recovers, releases-early, or none;
 then the seconds for which a worker finishes its work after SIGTERM (3)."""
 import os
 import signal
@@ -46,7 +46,7 @@ def start():
     release = lambda: ask("EVAL", MINE % "'del','lock'", "0", NODE)
     while not stop or until and time.monotonic() < stop[0] + DRAIN:
         began = time.monotonic()
-        if stop and MISTAKE == ["releases-early"]:  # and it goes on with the work in hand
+        if stop and MISTAKE == ["releases-early"]:  # but it finishes its current work
             release()
             until = began + 1
         elif ask("EVAL", MINE % f"'expire','lock',{TTL}", "0", NODE) if until else \

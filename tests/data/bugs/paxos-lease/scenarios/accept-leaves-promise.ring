@@ -1,7 +1,7 @@
 # An acceptor that accepts a ballot does not raise its promise to that ballot.
 # Source: apache/cassandra#1327 (its maintainers say that Cassandra is not affected)
 # Fails with single-leader: ringleader run scenarios/accept-leaves-promise.ring -- python3 paxos_lease.py accept-leaves-promise
-# Passes without the last word.
+# Passes without the last argument.
 nodes 3
 recover 2s
 engine sim

@@ -1,7 +1,7 @@
 # A promise for an earlier ballot is counted towards the quorum of the present one.
 # Source: luohaha/MyPaxos#18
 # Fails with single-leader: ringleader run scenarios/counts-old-promise.ring -- python3 paxos_lease.py counts-old-promise
-# Passes without the last word.
+# Passes without the last argument.
 nodes 3
 recover 2s
 engine sim

@@ -1,7 +1,7 @@
 # An acceptor times its grant by the wall clock, so a step forwards ends the grant early.
 # Source: Tencent/phxpaxos#173 (loosely: it raises the danger, and reports no incident)
 # Fails with single-leader: ringleader run scenarios/grant-by-wall-clock.ring -- python3 paxos_lease.py grant-by-wall-clock
-# Passes without the last word.
+# Passes without the last argument.
 nodes 3
 recover 2s
 engine sim

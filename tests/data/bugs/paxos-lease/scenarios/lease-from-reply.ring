@@ -1,7 +1,7 @@
 # The master counts its lease from the arrival of a reply, not from its request.
 # Source: golemcloud/golem#3834 (in its comments; loosely: a lease on shards)
 # Fails with single-leader: ringleader run scenarios/lease-from-reply.ring -- python3 paxos_lease.py lease-from-reply
-# Passes without the last word.
+# Passes without the last argument.
 nodes 3
 recover 2s
 engine sim

@@ -1,7 +1,7 @@
 # An acceptor refuses a proposal below its promise, but then goes on and accepts it.
 # Source: ceph/ceph#32981 (loosely: there an old proposal in an election of monitors)
 # Fails with single-leader: ringleader run scenarios/refusal-falls-through.ring -- python3 paxos_lease.py refusal-falls-through
-# Passes without the last word.
+# Passes without the last argument.
 nodes 3
 recover 2s
 engine sim

@@ -1,7 +1,7 @@
 # A restarted acceptor makes promises at once, though its last grant may still run.
 # Source: incubaid/arakoon#483, incubaid/arakoon#445
 # Fails with single-leader: ringleader run scenarios/restart-forgets-grant.ring -- python3 paxos_lease.py restart-forgets-grant
-# Passes without the last word.
+# Passes without the last argument.
 nodes 3
 recover 2s
 engine sim

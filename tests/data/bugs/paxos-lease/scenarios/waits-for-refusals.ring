@@ -1,7 +1,7 @@
-# A proposer keeps its ballot until a majority has refused it, so split answers stall it.
+# A proposer keeps its ballot until a majority has refused it, so split replies block it.
 # Source: cocagne/multi-paxos-example#4
 # Fails with recovery: ringleader run scenarios/waits-for-refusals.ring -- python3 paxos_lease.py waits-for-refusals
-# Passes without the last word.
+# Passes without the last argument.
 nodes 3
 recover 2s
 engine sim

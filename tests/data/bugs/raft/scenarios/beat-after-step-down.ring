@@ -1,7 +1,7 @@
 # A deposed leader sends one more heartbeat, with the new term.
 # Source: eliben/raft#13
 # Fails with known-leader: ringleader run scenarios/beat-after-step-down.ring -- python3 raft.py beat-after-step-down
-# Passes without the last word.
+# Passes without the last argument.
 nodes 3
 seed 107
 hop 5ms

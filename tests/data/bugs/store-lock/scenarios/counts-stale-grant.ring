@@ -1,7 +1,7 @@
 # A client counts a grant that answers one of its earlier attempts.
 # Source: apache/curator#298 (CURATOR-498)
 # Fails with single-leader: ringleader run scenarios/counts-stale-grant.ring -- python3 store_lock.py counts-stale-grant
-# Passes without the last word.
+# Passes without the last argument.
 nodes 3
 recover 2s
 engine sim

@@ -1,7 +1,7 @@
 # The majority is counted among the replicas that the client has reached since its start.
 # Source: SPSCommerce/redlock-py#6
 # Fails with election-safety: ringleader run scenarios/quorum-of-connected.ring -- python3 store_lock.py quorum-of-connected
-# Passes without the last word.
+# Passes without the last argument.
 nodes 3
 recover 2s
 engine sim

@@ -1,7 +1,7 @@
 # A replica deletes the lock on any release, without comparing the value.
 # Source: redisson/redisson#542
 # Fails with single-leader: ringleader run scenarios/release-any-owner.ring -- python3 store_lock.py release-any-owner
-# Passes without the last word.
+# Passes without the last argument.
 nodes 3
 recover 2s
 engine sim

@@ -1,7 +1,7 @@
 # A restarted replica comes back without the lock, and grants it again at once.
 # Source: Martin Kleppmann, "How to do distributed locking" (read in guevara/read-it-later#9604)
 # Fails with single-leader: ringleader run scenarios/restart-forgets-lock.ring -- python3 store_lock.py restart-forgets-lock
-# Passes without the last word.
+# Passes without the last argument.
 nodes 3
 recover 2s
 engine sim

@@ -1,7 +1,7 @@
 # A follower acknowledges NEWLEADER at once, and stores currentEpoch only at the first ping.
 # Source: apache/zookeeper#1993 (ZOOKEEPER-4646; loosely: there the log is stored late)
 # Fails with vote-and-term: ringleader run scenarios/ack-before-store.ring -- python3 zab.py ack-before-store
-# Passes without the last word.
+# Passes without the last argument.
 nodes 3
 recover 2s
 engine sim

@@ -1,7 +1,7 @@
 # A prospective leader counts an ACKEPOCH that answers an earlier proposal.
 # Source: elastic/elasticsearch#61437 (loosely: there work of one term is taken for another's)
 # Fails with election-safety: ringleader run scenarios/counts-old-epoch-ack.ring -- python3 zab.py counts-old-epoch-ack
-# Passes without the last word.
+# Passes without the last argument.
 nodes 3
 recover 2s
 engine sim

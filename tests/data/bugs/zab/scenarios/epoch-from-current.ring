@@ -1,7 +1,7 @@
 # A new epoch is derived from the quorum's currentEpoch, not from its acceptedEpoch.
 # Source: ZOOKEEPER-3608 (loosely: there the missing distinction makes a node loop)
 # Fails with election-safety: ringleader run scenarios/epoch-from-current.ring -- python3 zab.py epoch-from-current
-# Passes without the last word.
+# Passes without the last argument.
 nodes 3
 recover 2s
 engine sim

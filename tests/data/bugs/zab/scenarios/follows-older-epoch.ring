@@ -1,7 +1,7 @@
 # A follower does not refuse a leader whose epoch is below its own acceptedEpoch.
 # Source: ZOOKEEPER-582 (the check that it asks for); elastic/elasticsearch#9632
 # Fails with vote-and-term: ringleader run scenarios/follows-older-epoch.ring -- python3 zab.py follows-older-epoch
-# Passes without the last word.
+# Passes without the last argument.
 nodes 3
 recover 2s
 engine sim

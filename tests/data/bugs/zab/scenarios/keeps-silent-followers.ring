@@ -1,7 +1,7 @@
 # A leader counts and pings followers that no longer answer, so it never gives up.
 # Source: palantir/atlasdb#2596; loosely ClickHouse/ClickHouse#54173
 # Fails with recovery: ringleader run scenarios/keeps-silent-followers.ring -- python3 zab.py keeps-silent-followers
-# Passes without the last word.
+# Passes without the last argument.
 nodes 3
 recover 2s
 engine sim

@@ -1,7 +1,7 @@
 # A restarted node resumes from its currentEpoch, and forgets a later acceptedEpoch.
 # Source: vmware/concord-bft#805 (there with views); loosely apache/zookeeper#1145
 # Fails with election-safety: ringleader run scenarios/restart-forgets-accepted.ring -- python3 zab.py restart-forgets-accepted
-# Passes without the last word.
+# Passes without the last argument.
 nodes 3
 recover 2s
 engine sim

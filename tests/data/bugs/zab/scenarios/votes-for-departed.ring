@@ -1,7 +1,7 @@
 # Notifications never expire, so a node that has gone is elected again and again.
 # Source: elastic/elasticsearch#31801
 # Fails with recovery: ringleader run scenarios/votes-for-departed.ring -- python3 zab.py votes-for-departed
-# Passes without the last word.
+# Passes without the last argument.
 nodes 3
 recover 2s
 engine sim
