@@ -11,14 +11,17 @@ from ringleader.__main__ import find
 
 DATA = Path(__file__).parents[1] / "data"
 _MODULES = pkgutil.iter_modules([*systems.__path__, *stores.__path__])
-SHIPPED = {name.replace("_", "-"): find(name) for _, name, _ in _MODULES if name[0] != "_"}
+BUILT_IN = {name.replace("_", "-"): find(name) for _, name, _ in _MODULES if name[0] != "_"}
 
 node.NODES[:] = "ABC"  # as for the verb `describe`
 
 
 def configured(name, *words, files=()):
-    """Returns the adapter as the first node would see it. `files` has the text for each value of
-    --config, such as "B:redis.conf": a dictionary, or a list of pairs if a value repeats."""
+    """Returns the adapter as the first node would see it.
+
+    `files` maps each value of --config, such as "B:redis.conf", to its text. It is a dictionary, or
+    a list of pairs if a value repeats.
+    """
     files = list(files.items() if isinstance(files, dict) else files)
     with tempfile.TemporaryDirectory() as folder:
         copies = [Path(folder, str(number)) for number in range(len(files))]
@@ -30,12 +33,12 @@ def configured(name, *words, files=()):
             "CONFIG_ARGUMENTS": "\n".join(argument for argument, _ in files),
         }
         with mock.patch.dict(os.environ, variables):
-            return SHIPPED[name](words)
+            return BUILT_IN[name](words)
 
 
 def head_values(system, key):
-    """Returns the values of the lines `# KEY: VALUE` with which the adapter describes itself."""
-    lines = description.header(system).splitlines()
+    """Returns the values of the adapter's `# KEY: VALUE` header lines."""
+    lines = description.head(system).splitlines()
     return [line.removeprefix(f"# {key}: ") for line in lines if line.startswith(f"# {key}: ")]
 
 

@@ -1,5 +1,8 @@
-"""Applications beside a Redis failover. Most tests come in pairs: an application with a bug, and
-its corrected twin. `pytest -k twin` runs all those that must pass."""
+"""Applications during a Redis failover.
+
+Most tests come in pairs: an application with a bug, and its corrected twin. `pytest -k twin` runs
+all those that must pass.
+"""
 
 # slow: it waits for real clusters.
 # quiet: a steady load needs a share of the processor, and six clusters take one from others.
@@ -21,8 +24,8 @@ READ_ONLY = "You can't write against a read only replica"
 SAVES = "--works 'order saved'"
 JOBS = r"--begins 'accepted (?<job>\d+)' --ends 'finished (?<job>\d+)'"
 
-# It is quicker than the row `kill`, which goes on to revive the node. It ends as soon as the cluster
-# serves, so the run has to wait for the application by itself.
+# Quicker than the row `kill`, which also revives the node. The scenario ends as soon as the cluster
+# serves, so the run itself must wait for the application.
 FAILOVER = """
     0s  kill leader
     +0s expect leader in others within 120s
@@ -47,8 +50,8 @@ def passes(cli, fault, options):
     return row
 
 
-def fails(cli, fault, options, patience_s=20):
-    row = inject(cli, fault, f"--set patience={patience_s}s {options}")
+def fails(cli, fault, options, timeout_s=20):
+    row = inject(cli, fault, f"--set patience={timeout_s}s {options}")
     assert row["exit"] == FAIL, row["reason"]
     return row
 
@@ -166,8 +169,8 @@ def test_twin_a_proxy_that_closes_them_passes(cli):
 # ---- jobs ----
 
 
-def queue(flaw=""):
-    return f"{app('jobs.py producer', f'jobs.py worker {flaw}')} {JOBS}"
+def queue(bug=""):
+    return f"{app('jobs.py producer', f'jobs.py worker {bug}')} {JOBS}"
 
 
 def job_counts(row):
@@ -222,11 +225,11 @@ BOTH_WORK = f"--works 'mail sent' {SAVES}"
 def test_a_worker_that_cannot_start_is_a_usage_error(cli):
     options = f"--app 'echo worker cannot start; exit 1' {app(PRODUCER)} {BOTH_WORK}"
     done = cli(f"survey --only kill -q {options} {REDIS}")
-    said = " ".join((done.stdout + done.stderr).split())
+    output = " ".join((done.stdout + done.stderr).split())
 
     assert done.returncode == USAGE
-    assert "the first --app has not started" in said
-    assert "worker cannot start" in said
+    assert "the first --app has not started" in output
+    assert "worker cannot start" in output
 
 
 def test_a_worker_that_never_works_again_fails_although_the_throughput_is_back(cli):

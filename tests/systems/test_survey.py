@@ -1,4 +1,4 @@
-"""`survey` from the command line to what it saves. unit/harness/survey_row.c covers the rules."""
+"""`survey` end to end, from the command line to the saved files."""
 
 # slow: it waits for many small clusters.
 # workers: 3
@@ -15,7 +15,7 @@ RELUCTANT = "tests/data/systems/reluctant.sh"
 SERVICE = "--store tests/data/systems/idle-store.sh --works job --overlap 0 --set idle=300ms"
 WORK = "while echo job; do sleep 0.1; done"
 FLOCK = f"""-- sh -c 'flock $IDLE_FILE sh -c "{WORK}"'"""  # a crash frees this lock
-MKDIR = f"-- sh -c 'until mkdir $IDLE_FILE.d 2> /dev/null; do sleep 1; done; {WORK}'"  # not this
+MKDIR = f"-- sh -c 'until mkdir $IDLE_FILE.d 2> /dev/null; do sleep 1; done; {WORK}'"  # a crash does not free this lock
 
 
 def rerun(cli, row, arguments):
@@ -127,7 +127,7 @@ def test_shards_that_repeat_their_faults_add_up(cli):
     assert "shards that are missing or incomplete: 1/2" in cli.explain("2.json")
 
 
-def test_a_cluster_that_does_not_start_costs_only_its_own_row(cli):
+def test_a_cluster_that_does_not_start_affects_only_its_own_row(cli):
     fails_once = f'[ "$1 $NODE" = "start B" ] && mkdir {cli.folder}/once && exit 7'
     cli.write("fickle", f'#!/bin/sh\n# system: Fickle\n{fails_once}\nexec {NOTEBOOK} "$@"\n')
     done = cli("survey -n 2 --only follower-partition,kill-all -j 1 --format json -- ./fickle")
@@ -168,7 +168,7 @@ def test_a_setting_that_is_in_force_is_not_recommended(cli):
 
 
 @pytest.mark.needs("redis")
-def test_a_fault_counts_only_if_it_touched_something(cli):
+def test_a_fault_counts_only_if_it_had_an_effect(cli):
     options = "--only link-cut,hung-disk --set links=2,failover=3s -- redis"
     rows = cli.runs("survey", options, RINGLEADER_ASSUME_QUIET="")
 

@@ -1,4 +1,4 @@
-"""What the applications in this folder have in common."""
+"""Helpers shared by the applications in this folder."""
 
 import os
 
@@ -15,7 +15,7 @@ def master_address():
 
 
 def client_of(address):
-    """Returns a client that stays with this server, whatever becomes of it."""
+    """Returns a client that is pinned to one server."""
     return redis.Redis(*address, socket_timeout=TIMEOUT_S)
 
 
@@ -24,6 +24,6 @@ def client_of_master():
     return _sentinels.master_for(NAME)
 
 
-def say(line):
+def log(line):
     """Prints with a single write, so that the lines of threads do not mix."""
     os.write(1, f"{line}\n".encode())

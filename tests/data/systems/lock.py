@@ -1,9 +1,9 @@
 #!/usr/bin/env python3
-"""lock.py STORE MANNER - a service that does a job under a lock in Redis or etcd.
+"""lock.py STORE MODE - a service that does a job under a lock in Redis or etcd.
 
-It finds Redis at localhost, and etcd in ETCD_ENDPOINTS.  Its MANNER is one of:
+It finds Redis at localhost, and etcd in ETCD_ENDPOINTS.  MODE is one of:
     careful      it renews the lock before each batch, and ends if it cannot
-    careless     it renews the lock in a thread, and works whatever becomes of that
+    careless     it renews the lock in a thread, and keeps working even if that fails
     early        as careful, but on SIGTERM it gives the lock up and then works for another 0.5 s
 """
 import base64
@@ -17,9 +17,9 @@ import threading
 import time
 import urllib.request
 
-STORE, MANNER = sys.argv[1:]
-# Long enough that a machine which stalls does not cost the lock before the test's own fault does.
-LEASE_S, TIMEOUT_S = 8, None if MANNER == "careless" else 5
+STORE, MODE = sys.argv[1:]
+# Long enough that a slow machine does not lose the lock before the test's fault.
+LEASE_S, TIMEOUT_S = 8, None if MODE == "careless" else 5
 NAME = f"{os.environ['NODE']}-{os.getpid()}"
 
 
@@ -71,20 +71,20 @@ while not lock.acquire():
     time.sleep(0.1)
 
 stopping = threading.Event()
-if MANNER == "early":
+if MODE == "early":
     signal.signal(signal.SIGTERM, lambda *_: stopping.set())
-if MANNER == "careless":
+if MODE == "careless":
     threading.Thread(target=keep_renewing, daemon=True).start()
 
 for batch in itertools.count(1):
     if stopping.is_set():
         break
-    if MANNER != "careless" and not lock.renew():
+    if MODE != "careless" and not lock.renew():
         sys.exit("the lock is lost")
     print("processing batch", batch)
     time.sleep(0.1)
 
-# It goes on until a successor has come, so that the overlap does not depend on the machine's load.
+# Keep working until there is a successor, so that the overlap does not depend on load.
 lock.release()
 while not lock.ask("EXISTS job"):
     time.sleep(0.02)

@@ -7,7 +7,7 @@
 # Source:  triggerdotdev/trigger.dev#3428: workers that hold a lock keep no data, so this file has
 #          no `write` and no `read`.
 """The last node is a Redis.  On the others a worker leads while it holds a key there.
-OPTION: a mistake: never-recovers, releases-early, or none;
+OPTION: a bug: never-recovers, releases-early, or none;
 then the seconds for which a worker finishes its work after SIGTERM (3)."""
 import os
 import signal
@@ -32,21 +32,21 @@ def ask(*words):
         return None
 
 
-def say(role):
+def report(role):
     Path("/run/new").write_text(role)
     os.rename("/run/new", ROLE)
 
 
 def start():
     if NODE == STORE:
-        say("store")
+        report("store")
         os.execvp("redis-server", ["redis-server", "--protected-mode", "no", "--save", ""])
     stop, until = [], 0
     signal.signal(signal.SIGTERM, lambda *_: stop.append(time.monotonic()))
     release = lambda: ask("EVAL", MINE % "'del','lock'", "0", NODE)
     while not stop or until and time.monotonic() < stop[0] + DRAIN:
         began = time.monotonic()
-        if stop and MISTAKE == ["releases-early"]:  # and it goes on with the work in hand
+        if stop and MISTAKE == ["releases-early"]:  # but it finishes its current work
             release()
             until = began + 1
         elif ask("EVAL", MINE % f"'expire','lock',{TTL}", "0", NODE) if until else \
@@ -54,10 +54,10 @@ def start():
             until = began + TTL - 0.7
         elif time.monotonic() > until and MISTAKE != ["never-recovers"]:
             until = 0
-        say(f"leader {until}" if until and MISTAKE != ["never-recovers"] else
+        report(f"leader {until}" if until and MISTAKE != ["never-recovers"] else
             "leader inf" if until else "follower")
         time.sleep(0.1)
-    say("follower")
+    report("follower")
     release()
 
 
