@@ -3,20 +3,20 @@
 
 BUILDING := $(filter-out deb debian web web-page deps help clean format format-check uninstall,$(or $(MAKECMDGOALS),all))
 TESTING := $(filter-out all dashboard run install bench pictures,$(BUILDING))
-NEEDS_FULL := $(filter-out $(SHORT_GOALS),$(BUILDING))
+NEEDS_FULL := $(filter-out $(DASHBOARD_GOALS),$(BUILDING))
 DEPS_LEVEL := $(if $(TESTING),test,$(if $(filter install,$(BUILDING)),install,$(if $(NEEDS_FULL),build,dashboard)))
-absent = $(if $(shell command -v $(1) 2>/dev/null),,$(1))
-lacking = $(if $(shell $(PKG_CONFIG) --exists $(1) 2>/dev/null && echo yes),,$(1))
-unimportable = $(if $(shell /usr/bin/python3 -c 'import importlib.util as u; exit(not u.find_spec("$(1)"))' 2>/dev/null && echo yes),,python3-$(1))
+missing_command = $(if $(shell command -v $(1) 2>/dev/null),,$(1))
+missing_library = $(if $(shell $(PKG_CONFIG) --exists $(1) 2>/dev/null && echo yes),,$(1))
+missing_module = $(if $(shell /usr/bin/python3 -c 'import importlib.util as u; exit(not u.find_spec("$(1)"))' 2>/dev/null && echo yes),,python3-$(1))
 MISSING :=
 ifneq ($(BUILDING),)
-MISSING := $(or $(strip $(call absent,$(firstword $(CC))) $(call absent,$(PKG_CONFIG))), \
-    $(foreach p,$(if $(NEEDS_FULL),$(PACKAGES) libxxhash,$(SHORT_PACKAGES)) $(if $(TESTING),cmocka),$(call lacking,$(p))))
-MISSING += $(if $(filter install,$(BUILDING)),$(call absent,lowdown))
-MISSING += $(if $(TESTING),$(call absent,prove) $(call absent,python3))
-MISSING += $(if $(filter test,$(BUILDING)),$(call absent,tmux))
-MISSING += $(if $(call absent,apt-get),,$(if $(filter test,$(BUILDING)),$(call absent,redis-server) $(call absent,etcd) \
-    $(call unimportable,redis) $(call unimportable,etcd3) $(call unimportable,yaml) $(call unimportable,xdist)))
+MISSING := $(or $(strip $(call missing_command,$(firstword $(CC))) $(call missing_command,$(PKG_CONFIG))), \
+    $(foreach p,$(if $(NEEDS_FULL),$(PACKAGES) libxxhash,$(DASHBOARD_PACKAGES)) $(if $(TESTING),cmocka),$(call missing_library,$(p))))
+MISSING += $(if $(filter install,$(BUILDING)),$(call missing_command,lowdown))
+MISSING += $(if $(TESTING),$(call missing_command,prove) $(call missing_command,python3))
+MISSING += $(if $(filter test,$(BUILDING)),$(call missing_command,tmux))
+MISSING += $(if $(call missing_command,apt-get),,$(if $(filter test,$(BUILDING)),$(call missing_command,redis-server) $(call missing_command,etcd) \
+    $(call missing_module,redis) $(call missing_module,etcd3) $(call missing_module,yaml) $(call missing_module,xdist)))
 MISSING := $(strip $(MISSING))
 endif
 
@@ -29,7 +29,7 @@ $(BUILDING):
 	@$(MAKE) --no-print-directory RINGLEADER_DEPS_TRIED=1 $@
 else
 $(BUILDING):
-	@.ci/deps --say $(DEPS_LEVEL) && echo "ringleader needs $(MISSING)" >&2; exit 1
+	@.ci/deps --dry-run $(DEPS_LEVEL) && echo "ringleader needs $(MISSING)" >&2; exit 1
 endif
 .PHONY: $(BUILDING)
 endif

@@ -7,7 +7,7 @@ define embed_rule
 TABLES += $(1).table
 $(BUILD)/$(1).table.c: .ci/embed.sh .ci/embed.mk $(2) $(sort $(dir $(2)))
 	@mkdir -p $$(@D)
-	$$(call say,EMBED,$$@).ci/embed.sh $(3) $(notdir $(1)) $(2) > $$@
+	$$(call progress,EMBED,$$@).ci/embed.sh $(3) $(notdir $(1)) $(2) > $$@
 endef
 embed = $(if $(wildcard src/$(dir $(1))),$(eval $(call embed_rule,$(1),$(wildcard $(2)),$(3))))
 
@@ -27,4 +27,4 @@ $(call embed,systems/system_scenarios, assets/scenarios/systems/*.ring)
 $(call embed,logs/log_rules,           src/adapters/logs/*.logs)
 
 $(TABLES:%=$(BUILD)/%.o): %.o: %.c $(BUILD)/flags.list
-	$(call say,CC,$<)$(compile) $(OUR_CFLAGS)
+	$(call progress,CC,$<)$(compile) $(ALL_CFLAGS)

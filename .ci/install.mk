@@ -7,7 +7,7 @@ PREFIX ?= /usr/local
 SHARE = $(PREFIX)/share
 ZSH_FOLDER = $(if $(and $(filter /usr,$(PREFIX)),$(wildcard /etc/debian_version)),vendor-completions,site-functions)
 FISH_FOLDER = $(if $(filter /usr/local,$(PREFIX)),/etc/fish/completions,$(SHARE)/fish/vendor_completions.d)
-WRITTEN = man='$(SHARE)/man/man1/ringleader.1' \
+GENERATED = man='$(SHARE)/man/man1/ringleader.1' \
     completion-bash='$(SHARE)/bash-completion/completions/ringleader' \
     completion-fish='$(FISH_FOLDER)/ringleader.fish' \
     completion-zsh='$(SHARE)/zsh/$(ZSH_FOLDER)/_ringleader'
@@ -22,7 +22,7 @@ shared_folder = $(SHARE)/ringleader/$(patsubst assets/%,%,$(1:src/%=%))
 install: all ## into PREFIX=/usr/local (and DESTDIR)
 	install -d '$(DESTDIR)$(PREFIX)/bin'
 	install -m 755 $(PROGRAM) '$(DESTDIR)$(PREFIX)/bin/ringleader'
-	@for f in $(WRITTEN); do \
+	@for f in $(GENERATED); do \
 	    what=$${f%%=*} to='$(DESTDIR)'"$${f#*=}"; \
 	    if [ $$what = man ]; then .ci/man.sh $(PROGRAM); else $(PROGRAM) list $$what; fi > '$(BUILD)/'$$what && \
 	    install -d "$${to%/*}" && \
@@ -36,7 +36,7 @@ install: all ## into PREFIX=/usr/local (and DESTDIR)
 .PHONY: uninstall
 uninstall: ## what install left
 	rm -f '$(DESTDIR)$(PREFIX)/bin/ringleader'
-	@for f in $(WRITTEN); do rm -f '$(DESTDIR)'"$${f#*=}" || exit 1; done
+	@for f in $(GENERATED); do rm -f '$(DESTDIR)'"$${f#*=}" || exit 1; done
 	rm -rf '$(DESTDIR)$(SHARE)/ringleader'
 
 .PHONY: deb

@@ -20,99 +20,99 @@ CLANG_TIDY ?= clang-tidy
 CMOCKA_CFLAGS := $(call pkg,--cflags cmocka)
 CMOCKA_LIBS := $(call pkg,--libs cmocka)
 # Tests compile three times as fast when nobody optimises them; cmocka gives each a state that few use.
-TEST_CFLAGS = $(OUR_CFLAGS) -O0 -U_FORTIFY_SOURCE -Wno-unused-parameter $(SYSTEM_CFLAGS) $(FULL_CFLAGS) -Itests $(CMOCKA_CFLAGS) \
+TEST_CFLAGS = $(ALL_CFLAGS) -O0 -U_FORTIFY_SOURCE -Wno-unused-parameter $(SYSTEM_CFLAGS) $(FULL_CFLAGS) -Itests $(CMOCKA_CFLAGS) \
     $(if $(DEBUG),,-g0)
 comma := ,
-TEST_LIBS = $(if $(DEBUG),,-Wl$(comma)-S) $(CMOCKA_LIBS) $(OUR_LIBS) -lutil -lm
+TEST_LIBS = $(if $(DEBUG),,-Wl$(comma)-S) $(CMOCKA_LIBS) $(ALL_LIBS) -lutil -lm
 
 # ---- files ------------------------------------------------------------------
 # In a folder of tests, lib* are helpers; those in C are linked into each program of that folder.
-found = $(sort $(foreach f,$(wildcard $(addprefix tests/,$(1))),$(if $(filter lib%,$(notdir $(f))),,$(f))))
+find_tests = $(sort $(foreach f,$(wildcard $(addprefix tests/,$(1))),$(if $(filter lib%,$(notdir $(f))),,$(f))))
 helpers = $(patsubst %.c,$(BUILD)/%.o,$(wildcard tests/$(1)/lib*.c))
 programs = $(patsubst %.c,$(BUILD)/%,$(filter %.c,$(1)))
 
-TESTS_unit := $(call found,unit/*/*.c)
-TESTS_cli := $(call found,cli/*/*.txt) $(wildcard assets/scenarios/*.ring)
-TESTS_tty := $(call found,tty/*.c tty/*.sh)
-TESTS_oracles := $(call found,oracles/*/*.txt oracles/prove/*.c oracles/prove/tables oracles/prove/agree_programs.py)
-TESTS_stress := $(call found,stress/fuzz/*.c stress/chaos/*.c stress/chaos/*.txt stress/memory/*.sh)
-TESTS_systems := $(call found,systems/test_*.py) $(call found,systems/*.txt)
-TESTS_tools := $(call found,tools/*.txt)
-TESTS_web := $(call found,web/*.js)
-TESTS_pages := $(wildcard README.md assets/manual/*.md assets/manual/reference/*.md src/*.md tests/README.md tests/oracles/*/README.md)
+TESTS_unit := $(call find_tests,unit/*/*.c)
+TESTS_cli := $(call find_tests,cli/*/*.txt) $(wildcard assets/scenarios/*.ring)
+TESTS_tty := $(call find_tests,tty/*.c tty/*.sh)
+TESTS_oracles := $(call find_tests,oracles/*/*.txt oracles/model_checker/*.c oracles/model_checker/tables oracles/model_checker/agree_programs.py)
+TESTS_stress := $(call find_tests,stress/fuzz/*.c stress/chaos/*.c stress/chaos/*.txt stress/memory/*.sh)
+TESTS_systems := $(call find_tests,systems/test_*.py) $(call find_tests,systems/*.txt)
+TESTS_tools := $(call find_tests,tools/*.txt)
+TESTS_web := $(call find_tests,web/*.js)
+TESTS_docs := $(wildcard README.md assets/manual/*.md assets/manual/reference/*.md src/*.md tests/README.md tests/oracles/*/README.md)
 TESTS_lint := $(wildcard .ci/lint/*)
 
-# $(call saying,WORD): the tests that have a line of comment `WORD: why`.
+# $(call marked,WORD): the tests that have a line of comment `WORD: why`.
 CANDIDATES := $(foreach k,$(KINDS),$(TESTS_$(k)))
-saying = $(shell grep -lE '^(.|/[*]) $(1): ' $(CANDIDATES) /dev/null)
+marked = $(shell grep -lE '^(.|/[*]) $(1): ' $(CANDIDATES) /dev/null)
 containing = $(foreach t,$(CANDIDATES),$(if $(strip $(foreach o,$(1),$(findstring $o,$t))),$t))
 
-ifneq ($(ONLY)$(SAYING),)
-TESTS := $(call containing,$(ONLY)) $(if $(SAYING),$(call saying,($(SAYING))))
+ifneq ($(ONLY)$(MARKED),)
+TESTS := $(call containing,$(ONLY)) $(if $(MARKED),$(call marked,($(MARKED))))
 else
-TESTS := $(filter-out $(if $(ALL),,$(call saying,slow)) $(if $(SAN),$(call saying,no sanitizer)),$(CANDIDATES))
+TESTS := $(filter-out $(if $(ALL),,$(call marked,slow)) $(if $(SAN),$(call marked,no sanitizer)),$(CANDIDATES))
 endif
 
 # ---- tests --------------------------------------------------------------------
 $(BUILD)/tests/%.o: tests/%.c $(BUILD)/flags.list
 	@mkdir -p $(@D)
-	$(call say,CC,$<)$(compile) $(TEST_CFLAGS)
+	$(call progress,CC,$<)$(compile) $(TEST_CFLAGS)
 
 define folder_rule
-$(call programs,$(call found,$(1)/*.c)): %: %.o $(call helpers,$(1)) $(LIBRARY)
-	$$(call say,LINK,$$@)$$(CC) $$(OUR_LDFLAGS) $$(TEST_LDFLAGS) -o $$@ $$(filter-out $$(HELPERS_LEFT_OUT),$$^) $$(TEST_LIBS)
+$(call programs,$(call find_tests,$(1)/*.c)): %: %.o $(call helpers,$(1)) $(LIBRARY)
+	$$(call progress,LINK,$$@)$$(CC) $$(ALL_LDFLAGS) $$(TEST_LDFLAGS) -o $$@ $$(filter-out $$(EXCLUDED_HELPERS),$$^) $$(TEST_LIBS)
 endef
-$(foreach f,unit/* tty stress/fuzz stress/chaos oracles/prove tools/bench,$(eval $(call folder_rule,$(f))))
+$(foreach f,unit/* tty stress/fuzz stress/chaos oracles/model_checker tools/bench,$(eval $(call folder_rule,$(f))))
 # lets the k-th of these calls fail
 $(BUILD)/tests/unit/runtime/session_trace_source: TEST_LDFLAGS = -Wl,--wrap=state_event
 $(BUILD)/tests/unit/runtime/threads_fail: TEST_LDFLAGS = -Wl,--wrap=pthread_create,--wrap=calloc,--wrap=realloc
 # these search millions of states
-$(BUILD)/tests/oracles/prove/%.o: TEST_CFLAGS += -O2
+$(BUILD)/tests/oracles/model_checker/%.o: TEST_CFLAGS += -O2
 # libFuzzer has a main of its own
-FUZZERS := $(call programs,$(call found,stress/fuzz/*.c))
+FUZZERS := $(call programs,$(call find_tests,stress/fuzz/*.c))
 ifeq ($(SAN),fuzz)
 $(FUZZERS): TEST_LDFLAGS = -fsanitize=fuzzer
-$(FUZZERS): HELPERS_LEFT_OUT = $(BUILD)/tests/stress/fuzz/lib_replay.o
+$(FUZZERS): EXCLUDED_HELPERS = $(BUILD)/tests/stress/fuzz/lib_replay.o
 endif
 
-.PHONY: test-programs test deep pages lint chaos prove golden fuzz
-AGAIN = +@$(MAKE) --no-print-directory test
+.PHONY: test-programs test test-slow test-docs lint test-tsan model-check golden fuzz
+MAKE_TEST = +@$(MAKE) --no-print-directory test
 test-programs: all $(call programs,$(TESTS))
 # With exec, for make passes a signal on to no one but its own child.
 test: test-programs $(if $(filter web,$(KINDS)),web browser) ## the tests; KINDS='unit tty', ONLY=part-of-path, ALL=1
 	@BUILD='$(BUILD)' CC='$(CC)' SAN='$(SAN)' RINGLEADER='$(PROGRAM)' exec tests/run $(TESTS)
-deep: ## the tests that say `slow:`, and with ALL=1 those that say `deep:`
-	$(AGAIN) DEEP=1 SAYING='slow|deep' ONLY='$(shell grep -l 'mark[.]slow' $(TESTS_systems))'
-pages: ## the examples and links of the README and the manual
-	$(AGAIN) KINDS=pages
+test-slow: ## the tests that say `slow:`, and with ALL=1 those that say `deep:`
+	$(MAKE_TEST) DEEP=1 MARKED='slow|deep' ONLY='$(shell grep -l 'mark[.]slow' $(TESTS_systems))'
+test-docs: ## the examples and links of the README and the manual
+	$(MAKE_TEST) KINDS=docs
 lint: ## the rules for the sources
 	@! command -v micromamba > /dev/null || .ci/conda linters
-	$(AGAIN) KINDS=lint
-chaos: ## the scenarios and the tests that say `threads:`, under ThreadSanitizer
-	$(AGAIN) SAN=tsan SAYING=threads ONLY=.ring
-prove: ## every row of the model checker's tables
-	$(AGAIN) ALL=1 TEST_TIMEOUT=3600 ONLY=oracles/prove/
+	$(MAKE_TEST) KINDS=lint
+test-tsan: ## the scenarios and the tests that say `threads:`, under ThreadSanitizer
+	$(MAKE_TEST) SAN=tsan MARKED=threads ONLY=.ring
+model-check: ## every row of the model checker's tables
+	$(MAKE_TEST) ALL=1 TEST_TIMEOUT=3600 ONLY=oracles/model_checker/
 golden: ## write the outputs in transcripts and pages anew (then read the diff); ONLY=part-of-path
-	$(AGAIN) GOLDEN_UPDATE=1 KINDS='$(sort $(KINDS) pages)'
+	$(MAKE_TEST) GOLDEN_UPDATE=1 KINDS='$(sort $(KINDS) docs)'
 fuzz: ## libFuzzer (clang) looks for inputs that crash, FUZZ_SECONDS=20 for each target
 	@$(MAKE) --no-print-directory CC=clang SAN=fuzz fuzz-search
 .PHONY: fuzz-search $(FUZZERS:%=%.search)
 fuzz-search: $(FUZZERS:%=%.search)
 $(FUZZERS:%=%.search): %.search: %
 	@mkdir -p $<.found
-	$(call say,FUZZ,$(notdir $<))$< -max_total_time=$(FUZZ_SECONDS) -seed=$(FUZZ_SEED) -timeout=10 -rss_limit_mb=2048 \
+	$(call progress,FUZZ,$(notdir $<))$< -max_total_time=$(FUZZ_SECONDS) -seed=$(FUZZ_SEED) -timeout=10 -rss_limit_mb=2048 \
 	    -artifact_prefix=$<-crash- $(addprefix -dict=,$(wildcard tests/stress/fuzz/$(notdir $<).dict)) \
 	    $<.found tests/stress/fuzz/corpus/$(notdir $<) > $<.log 2>&1 || { tail -n 40 $<.log; exit 1; }
 
 # ---- tools for people, each in its own folder -----------------------------------
-.PHONY: soak bench pictures mutate systems claims outages debian
+.PHONY: soak bench pictures mutate systems test-output test-explain debian
 debian: ## as root: `make run` and `make test` on a bare Debian 12, 13 and sid; ARGS=trixie
 	@tests/tools/debian/run $(ARGS)
-outages: all ## holds `explain` against random faults on real systems; ARGS='--systems etcd redis'
-	@RINGLEADER='$(PROGRAM)' tests/oracles/logs/truth.py --record build/outages $(ARGS)
-claims: all ## no false sentence in thousands of random runs; ARGS='--only story built-in:7'
-	@RINGLEADER='$(PROGRAM)' tests/oracles/claims/check.py --scale 200 --jobs "$$(getconf _NPROCESSORS_ONLN)" $(ARGS)
-bench: $(call programs,$(call found,tools/bench/*.c)) ## measure speed, and how soon `test` finds mistakes; ARGS='dashboard model logs bugs baseline'
+test-explain: all ## holds `explain` against random faults on real systems; ARGS='--systems etcd redis'
+	@RINGLEADER='$(PROGRAM)' tests/oracles/logs/truth.py --record build/explain-runs $(ARGS)
+test-output: all ## no false sentence in thousands of random runs; ARGS='--only incident built-in:7'
+	@RINGLEADER='$(PROGRAM)' tests/oracles/output/check.py --scale 200 --jobs "$$(getconf _NPROCESSORS_ONLN)" $(ARGS)
+bench: $(call programs,$(call find_tests,tools/bench/*.c)) ## measure speed, and how soon `test` finds mistakes; ARGS='dashboard model logs bugs baseline'
 pictures: ## those of README.md
 mutate: ## does any test notice a changed rule; ARGS=quick for a sample
 systems: ## every real system and store that is installed is tried once; ARGS='NAME...'

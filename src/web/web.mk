@@ -8,7 +8,7 @@ WEB_DISPLAY_REPLACES := $(patsubst %,tui/terminal/%.o,display keyboard output_qu
 WEB_SYSTEM_REPLACES := runtime/threads/sys.o
 WEB_PROGRAMS_REPLACES := runtime/program/launcher.o runtime/program/pool.o runtime/program/process.o runtime/session/programs.o runtime/io/gallery.table.o
 WEB_REPLACED := $(WEB_MAIN_REPLACES) $(WEB_DISPLAY_REPLACES) $(WEB_SYSTEM_REPLACES) $(WEB_PROGRAMS_REPLACES)
-WEB_OBJECTS := $(filter-out $(addprefix %/,$(WEB_REPLACED)),$(SHORT_OBJECTS:$(BUILD)/%=$(WEB)/%)) \
+WEB_OBJECTS := $(filter-out $(addprefix %/,$(WEB_REPLACED)),$(DASHBOARD_OBJECTS:$(BUILD)/%=$(WEB)/%)) \
     $(patsubst src/%.c,$(WEB)/%.o,$(wildcard src/web/*.c))
 WEB_TARGET := --target=wasm32-wasi -Oz
 WEB_CFLAGS := $(WEB_TARGET) $(STD_CFLAGS) $(WARN) -D_GNU_SOURCE -D_WASI_EMULATED_GETPID $(HEADERS) \
@@ -25,24 +25,24 @@ web: ## build/web/ringleader.html: the dashboard as a page for any browser; SOUR
 web-page: $(WEB)/ringleader.html
 	@:
 $(WEB)/ringleader.html: $(WEB)/ringleader.wasm $(wildcard src/web/browser/*) $(WEB)/source.list
-	$(call say,PAGE,$@)SOURCE='$(SOURCE)' src/web/browser/pack.py $< > $@
+	$(call progress,PAGE,$@)SOURCE='$(SOURCE)' src/web/browser/pack.py $< > $@
 # Asyncify lets the frame loop wait without blocking its thread: see src/web/page.h.
 $(WEB)/ringleader.wasm: $(WEB_OBJECTS)
-	$(call say,LINK,$@)$(WEB_CC) $(filter-out -Oz,$(WEB_TARGET)) -o $@.linked $^ -lwasi-emulated-getpid \
+	$(call progress,LINK,$@)$(WEB_CC) $(filter-out -Oz,$(WEB_TARGET)) -o $@.linked $^ -lwasi-emulated-getpid \
 	    -Wl,--gc-sections,--strip-all,--stack-first,-z,stack-size=2097152 && \
 	wasm-opt -Oz --asyncify --pass-arg=asyncify-imports@page.wait --pass-arg=asyncify-ignore-indirect \
 	    -Oz -o $@ $@.linked
 $(WEB)/%.o: src/%.c
 	@mkdir -p $(@D)
-	$(call say,WASM,$<)$(web_compile) $(EXTRA_CFLAGS)
+	$(call progress,WASM,$<)$(web_compile) $(EXTRA_CFLAGS)
 $(WEB)/web/web_main.o: EXTRA_CFLAGS = $(VERSION_CFLAGS)
 $(WEB)/web/web_main.o: $(WEB)/version.list
-$(WEB)/source.list: always
-	@$(call note,$(SOURCE))
-$(WEB)/version.list: always
-	@$(call note,$(VERSION_CFLAGS))
+$(WEB)/source.list: FORCE
+	@$(call write_if_changed,$(SOURCE))
+$(WEB)/version.list: FORCE
+	@$(call write_if_changed,$(VERSION_CFLAGS))
 
 $(WEB)/%.table.o: $(BUILD)/%.table.c
 	@mkdir -p $(@D)
-	$(call say,WASM,$<)$(web_compile)
+	$(call progress,WASM,$<)$(web_compile)
 -include $(wildcard $(WEB_OBJECTS:.o=.d))

@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 import pytest
-from judge import Truth, Verdict
+from checker import Truth, Verdict
 from recorded import read_trace
 
 ROOT = Path(__file__).resolve().parents[2]

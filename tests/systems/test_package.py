@@ -26,7 +26,7 @@ HERE = Path(__file__).parent
 class AllSystems(unittest.TestCase):
     def test_each_action_is_called_by_a_play(self):
         called = set()
-        for play in HERE.glob("plays/*.ring"):
+        for play in HERE.glob("integration/*.ring"):
             text = play.read_text()
             actions = SHIPPED[re.search(r" (?:--|--store) '?([a-z-]+)", text)[1]].actions()
             called |= {actions[name] for name in re.findall(r"^\S+ +call (\S+)", text, re.M)}

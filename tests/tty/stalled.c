@@ -1,6 +1,6 @@
 /* Goal: a terminal that takes no bytes (a connection that hangs, a window that was stopped) holds
  * nothing else up.  Method: nobody reads from it, and the trace tells what happens meanwhile.
- * That the screen is right afterwards is seen by painted.sh. */
+ * That the screen is right afterwards is seen by redraw.sh. */
 #include <fcntl.h>
 #include <signal.h>
 #include <stdlib.h>

@@ -1,7 +1,7 @@
 /* Conditions: "leader in A B", "lease < 200ms".
  *
  * `expect`, `wait` and the dashboard's breakpoints share them.  A new one needs a row here, and a
- * case in holds() of condition.c.  tests/oracles/refuted/inputs.table then asks for an input on
+ * case in holds() of condition.c.  tests/oracles/expectations/inputs.table then asks for an input on
  * which it fails.  A subject can bring more: see scenario/subject_scenario.h.
  */
 #pragma once

@@ -3,7 +3,7 @@
  * An incident begins with a cause and is over when a node leads steadily again: "partition: AB |
  * CDE, heartbeat lost, A's lease expires, a vote for A expires, C starts a pre-vote, C requests
  * votes, C leads term 2".  A step is a claim about its time, and knows the events that it rests on;
- * tests/oracles/claims/story.py holds every claim against the trace.  tell/story_words.h has the
+ * tests/oracles/output/incident.py holds every claim against the trace.  tell/story_words.h has the
  * sentences.  Copy a story with `=`.
  */
 #pragma once

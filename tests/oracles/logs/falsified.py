@@ -6,7 +6,7 @@ import sys
 from pathlib import Path
 
 sys.dont_write_bytecode = True
-from judge import Truth, Verdict
+from checker import Truth, Verdict
 from recorded import read_series
 from statements import Answer, explain
 

@@ -20,7 +20,7 @@ from pathlib import Path
 
 sys.dont_write_bytecode = True
 import variants
-from judge import Truth, Verdict
+from checker import Truth, Verdict
 from recorded import needed_lines, read_series, read_trace
 
 PROGRAM = os.environ.get("RINGLEADER", "ringleader")

@@ -3,7 +3,7 @@
  * that is reached without it must also be reached with it, with no fewer faults left.  For `acks`
  * and `unused acks`, states with an acknowledgement in flight are skipped; for `order of steps`,
  * `unused messages` and `idle cuts`, only states in which time may pass are compared.
- * tests/oracles/prove/agree.c compares whole searches, and the orders of single ticks on larger
+ * tests/oracles/model_checker/agree.c compares whole searches, and the orders of single ticks on larger
  * rings. */
 #include "bench/explore/config.h"
 #include "bench/explore/explore_state.h"

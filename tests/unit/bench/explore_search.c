@@ -1,6 +1,6 @@
 /* no sanitizer: millions of states. */
 /* The search of the built-in election: exact counts on tiny rings, the same verdicts without
- * reductions, and what L1 requires.  tests/oracles/prove checks larger rings and their
+ * reductions, and what L1 requires.  tests/oracles/model_checker checks larger rings and their
  * counterexamples. */
 #include "bench/explore/config.h"
 #include "bench/explore/explore_state.h"

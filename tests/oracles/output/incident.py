@@ -8,9 +8,9 @@ import json
 import re
 
 from events import told_by
-from measures import Measures
+from metrics import Measures
 from runs import ringleader, screen
-from world import FOR_EVER, offset_us, window
+from cluster import FOR_EVER, offset_us, window
 
 TOGETHER_US = 100_000  # what one line tells of several nodes may have begun so much earlier
 WHO = r"all|\d+ nodes|\d+|[A-J](?:,[A-J])+|[A-J](?:(?:, | and )[A-J])*"

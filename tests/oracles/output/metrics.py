@@ -6,7 +6,7 @@ import itertools
 
 from failovers import failovers
 from sentences import Sentences, lasts, number
-from world import FOR_EVER
+from cluster import FOR_EVER
 
 GOES_ON = r" \(still going on when the run ended\)"
 WRITE_GAP_US = 500_000  # a gap between writes up to this is no downtime

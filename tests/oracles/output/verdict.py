@@ -6,7 +6,7 @@ import xml.etree.ElementTree as xml
 
 import runs
 from events import OUTAGE, outage_began, told_by
-from measures import NUMBERS, Measures, may_commit, number_complaints, surely_commit
+from metrics import NUMBERS, Measures, may_commit, number_complaints, surely_commit
 from sentences import TRUE, Sentences, among, is_at, lasts, number, require
 
 BREACHES = {

@@ -1,7 +1,7 @@
 """Tables of the sentences that a surface may say, and how to read the numbers and names in them."""
 import re
 
-from world import window
+from cluster import window
 
 SHORTHANDS = {
     "<node>": r"([A-J])",

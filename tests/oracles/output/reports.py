@@ -3,12 +3,12 @@ import html
 import re
 
 import runs
-import story
+import incident
 from events import event_complaints
-from measures import NUMBERS, Measures, may_commit, surely_commit
+from metrics import NUMBERS, Measures, may_commit, surely_commit
 from sentences import TRUE, Sentences, is_at, lasts, nodes_in, require, span_range
 from verdict import OF_CLIENTS, REASONS, has_failed, writes_are_lost
-from world import window
+from cluster import window
 
 WRITES_PER_CLIENT = 10  # a second
 
@@ -164,7 +164,7 @@ def line_complaints(text, measures):
             yield from event_complaints(world, cells[0][:-2], cells[1])
             yield from effect_complaints(cells[0][:-2], cells[1], "".join(cells[2:]), world)
         elif section == "Story" and cells and cells[0].endswith(" s"):
-            yield from filter(None, [story.fault_of(world, cells[1].partition(" (the resource is")[0], *window(cells[0][:-2]))])
+            yield from filter(None, [incident.fault_of(world, cells[1].partition(" (the resource is")[0], *window(cells[0][:-2]))])
         elif PARAGRAPHS.verdict(line, measures) is not None:
             yield from PARAGRAPHS.complaints(line, measures)
 

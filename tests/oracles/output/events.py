@@ -4,9 +4,9 @@ A sentence is true if an event of its time says so, and the state of that moment
 import re
 from collections import namedtuple
 
-from measures import Measures, may_commit, surely_commit
+from metrics import Measures, may_commit, surely_commit
 from sentences import Sentences, are, is_at, lasts, nodes_in, number, span_range
-from world import FOR_EVER, LEADER_WORDS, window
+from cluster import FOR_EVER, LEADER_WORDS, window
 
 
 class Said(namedtuple("Said", "world event")):

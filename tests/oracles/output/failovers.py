@@ -1,7 +1,7 @@
 """The failovers of a run, by the definition in include/core/trace/failovers.h."""
 from collections import namedtuple
 
-from world import FOR_EVER
+from cluster import FOR_EVER
 
 Failover = namedtuple("Failover", "is_by_fault length_us")
 

@@ -4,9 +4,9 @@ import re
 
 import runs
 from events import event_complaints
-from measures import WRITE_LAG_US, Measures, backers, may_commit, number_complaints, surely_commit
+from metrics import WRITE_LAG_US, Measures, backers, may_commit, number_complaints, surely_commit
 from sentences import TRUE, Sentences, among, are, lasts, nodes_in, number, require
-from world import FOR_EVER, offset_us
+from cluster import FOR_EVER, offset_us
 
 MOMENTS_PER_RUN = 3
 WRAPPED_COLUMNS = 80  # a line of the log that is this long may go on in the next row

@@ -7,7 +7,7 @@ import reports
 import runs
 import verdict
 from events import violation_complaints
-from measures import Measures
+from metrics import Measures
 from sentences import require
 from situations import SITUATIONS
 

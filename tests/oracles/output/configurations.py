@@ -6,7 +6,7 @@ import re
 
 import reports
 import runs
-from measures import NUMBERS, Measures, number_complaints
+from metrics import NUMBERS, Measures, number_complaints
 from sentences import require
 from situations import takeovers
 from tap import summary_complaints

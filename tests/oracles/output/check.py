@@ -1,9 +1,9 @@
 #!/usr/bin/env python3
 """Holds what ringleader says against what its traces show.
 
-    tests/oracles/claims/check.py                           a few runs of each kind, every surface
-    tests/oracles/claims/check.py --scale 100 --jobs 2      a hundred times as many
-    tests/oracles/claims/check.py --only story built-in:17 fickle:1..50 redis-partition --keep /tmp/runs
+    tests/oracles/output/check.py                           a few runs of each kind, every surface
+    tests/oracles/output/check.py --scale 100 --jobs 2      a hundred times as many
+    tests/oracles/output/check.py --only incident built-in:17 fickle:1..50 redis-partition --keep /tmp/runs
 
 A surface is a module beside this file that is named in SURFACES.  Its function `check(run, world)` gets a runs.Run and
 its world.World.  It makes ringleader speak, and yields a text for each sentence that is false or that it does not know.
@@ -24,9 +24,9 @@ from pathlib import Path
 sys.dont_write_bytecode = True
 
 import runs
-from world import World
+from cluster import World
 
-SURFACES = ["story", "narration", "verdict", "dashboard", "reports", "why", "tap"]
+SURFACES = ["incident", "narration", "verdict", "dashboard", "reports", "explanation", "tap"]
 COMMANDS = ["configurations", "search"]
 RUNS_AT_SCALE_1 = {"built-in": 8, "fickle": 6, "held": 1, "program": 1, "configurations": 1, "search": 1}
 

@@ -3,7 +3,7 @@ import json
 import re
 
 import runs
-from measures import Measures, number_complaints
+from metrics import Measures, number_complaints
 from sentences import require
 from verdict import DETAILS, REASONS, has_failed
 
