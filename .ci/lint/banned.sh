@@ -22,7 +22,7 @@ assert | - | REQUIRE of core/base/require.h stays on in every build
 
 # shellcheck disable=SC2046,SC2016
 awk '
-    function complain(text) {
+    function report(text) {
         print FILENAME ":" FNR ": " text
         bad = 1
     }
@@ -56,23 +56,23 @@ awk '
     {
         columns = $0
         gsub(/[\200-\277]/, "", columns) # the later bytes of a UTF-8 character
-        if (length(columns) > 100) complain(length(columns) " columns, at most 100")
+        if (length(columns) > 100) report(length(columns) " columns, at most 100")
     }
-    /\t/ { complain("a tab; four blanks") }
-    /[ \t\r]$/ { complain("blanks at the end") }
-    /[Ii]n sync with/ { complain("make both from one table, or assert that they agree") }
-    /^ .*snprintf[(].*info(->|[.])text/ { complain("err_info_describe() of core/base/error.h") }
+    /\t/ { report("a tab; four blanks") }
+    /[ \t\r]$/ { report("blanks at the end") }
+    /[Ii]n sync with/ { report("make both from one table, or assert that they agree") }
+    /^ .*snprintf[(].*info(->|[.])text/ { report("err_info_describe() of core/base/error.h") }
     FILENAME ~ /^(src|include).core.election./ && tolower($0) ~ /(^|[^a-z])(programs?|systems?|logs|subjects?)([^a-z]|$)/ {
-        complain("the election knows nothing of what else can be under test: see core/trace/subject.h")
+        report("the election knows nothing of what else can be under test: see core/trace/subject.h")
     }
     FILENAME !~ /^tests/ {
         code = code_of($0)
         if (code ~ /(^|[^a-z])(stood|signatures?|signers?|duty|beat|roster|chooser|complaints|rooms?)([^a-z]|$)/ &&
             code !~ /X[(]/)
-            complain("a name in words of our own: say pre-vote, vote, leader write, heartbeat, membership, rng, diagnostics, capacity")
+            report("a name in words of our own: say pre-vote, vote, leader write, heartbeat, membership, rng, diagnostics, capacity")
         gsub(/put(s|c|char)[(]([^",]+[?] "" : )?""/, "literal(", code)
         if (code ~ any_call) # awk compiles an expression anew whenever it differs from the last
             for (i = 2; i <= rules; i++)
-                if (code ~ call[i] && FILENAME !~ place[i]) complain(instead[i])
+                if (code ~ call[i] && FILENAME !~ place[i]) report(instead[i])
     }
     END { exit bad }' $(find src include tests -name '*.[ch]' | sort)

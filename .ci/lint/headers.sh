@@ -3,10 +3,10 @@
 set -eu
 export LC_ALL=C
 status=0
-complain() { echo "$1"; status=1; }
+report() { echo "$1"; status=1; }
 flags=$(pkg-config --cflags ncursesw)
 for header in $(find include src -name '*.h' ! -path '*/libc/*' | sort); do
-    grep -qx '#pragma once' "$header" || complain "$header: #pragma once is missing"
+    grep -qx '#pragma once' "$header" || report "$header: #pragma once is missing"
     # The build has shown it if the module's source includes this header before any other.
     module=${header#*/}
     [ "$(grep -sm 1 '^#' "src/${module%.h}.c")" != "#include \"$module\"" ] || continue

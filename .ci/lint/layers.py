@@ -120,7 +120,7 @@ def own_includes(text):
     return re.findall(r'^#include "(.*)"', text, re.M)
 
 
-def wrong_includes(path, text):
+def include_errors(path, text):
     name = name_of(path)
     for header in own_includes(text):
         if not may_use(name, header):
@@ -134,7 +134,7 @@ def wrong_includes(path, text):
             yield f"{path} does no I/O, and may not include <{header}>"
 
 
-def wrong_words(path, text):
+def word_errors(path, text):
     folder = top_folder(name_of(path))
     for number, line in enumerate(text.splitlines(), 1):
         if folder in DASHBOARD.split() and (found := WORDS_OF_SYSTEMS.search(line)):
@@ -143,7 +143,7 @@ def wrong_words(path, text):
             yield f"{path}:{number}: `{found[0]}` belongs to src/web"
 
 
-def wrong_names(path, text):
+def name_errors(path, text):
     code = re.sub(r"/\*.*?\*/", "", text, flags=re.S)
     for name, files in RESERVED_NAMES.items():
         if re.search(rf"\b{name}\b", code) and not re.fullmatch(files, name_of(path)):
@@ -168,7 +168,7 @@ def misplaced_headers(texts):
             yield f"{path} belongs in {place}/"
 
 
-def wrong_symbols(paths):
+def symbol_errors(paths):
     """Objects have other symbols under a sanitizer, and off Linux."""
     if os.environ.get("SAN") or platform.system() != "Linux":
         return
@@ -190,12 +190,12 @@ def wrong_symbols(paths):
 def main():
     paths = sorted(glob.glob("src/**/*.[ch]", recursive=True) + glob.glob("include/**/*.h", recursive=True))
     texts = {path: open(path, encoding="utf-8").read() for path in paths}
-    found = [*misplaced_headers(texts), *wrong_symbols(paths)]
+    found = [*misplaced_headers(texts), *symbol_errors(paths)]
     for path, text in texts.items():
-        found += [*wrong_includes(path, text), *wrong_words(path, text), *wrong_names(path, text)]
+        found += [*include_errors(path, text), *word_errors(path, text), *name_errors(path, text)]
 
-    for mistake in found:
-        print(mistake)
+    for problem in found:
+        print(problem)
     return 1 if found else 0
 
 

@@ -40,7 +40,7 @@ def symbols(modules, which):
     return names
 
 
-def second_contracts(module, exported):
+def duplicate_comments(module, exported):
     """Finds the exported functions that have a comment above their definition."""
     source = open(f"src/{module}.c", encoding="utf-8").read()
     for match in COMMENTED_DEFINITION.finditer(source):
@@ -49,7 +49,7 @@ def second_contracts(module, exported):
             yield f"src/{module}.c:{line}: the contract of {match[1]}() belongs in {module}.h"
 
 
-def mistakes(modules):
+def find_problems(modules):
     defined, undefined = symbols(modules, "--defined-only"), symbols(modules, "--undefined-only")
     owner = {name: module for module in modules for name in defined[module]}
     declared = {module: set(re.findall(r"\w+", header_of(module))) for module in modules}
@@ -59,7 +59,7 @@ def mistakes(modules):
             yield f"src/{module}.c: {name} is not declared in {module}.h"
 
     for module in modules:
-        yield from second_contracts(module, declared[module].intersection(defined[module]))
+        yield from duplicate_comments(module, declared[module].intersection(defined[module]))
 
         source = code_of(f"src/{module}.c")
         named = set(re.findall(r"\w+", re.sub(r'"(\\.|[^"\\\n])*"', "", source)))
@@ -77,9 +77,9 @@ def main():
 
     sources = glob.glob("src/**/*.c", recursive=True)
     modules = sorted(path[4:-2] for path in sources if not path.startswith("src/web/"))
-    found = list(mistakes(modules))
-    for mistake in found:
-        print(mistake)
+    found = list(find_problems(modules))
+    for problem in found:
+        print(problem)
     return 1 if found else 0
 
 

@@ -67,16 +67,16 @@ def all_sentences():
 def main():
     rules = [(re.compile(rf"(?<!\w)({words})(?!\w)", re.I), better)
              for words, better in REPLACED.items()]
-    complaints = 0
+    error_count = 0
     for path, number, text in all_sentences():
         prose = NOT_PROSE.sub("", text)
         for words, better in rules:
             found = words.search(prose)
             if found:
                 print(f"{path}:{number}: `{found.group().strip()}` is a word of our own: say {better}")
-                complaints += 1
+                error_count += 1
 
-    return 1 if complaints else 0
+    return 1 if error_count else 0
 
 
 if __name__ == "__main__":

@@ -12,7 +12,7 @@ tm() { tmux -L "ringleader-$$" -f /dev/null "$@"; }
 trap 'tm kill-server 2> /dev/null; rm -rf "$folder"' EXIT
 number=0 failed=0
 
-claim() { # STATUS TEXT
+tap_result() { # STATUS TEXT
     number=$((number + 1))
     if [ "$1" -eq 0 ]; then echo "ok $number - $2"; else echo "not ok $number - $2"; failed=1; fi
 }
@@ -32,7 +32,7 @@ export HOME=$folder/home
 mkdir -p "$HOME/.config/fish" "$folder/work" "$HOME"/{.local/share,.cache}/fish/generated_completions
 # `all` is there already: it is what is tested
 env -u MAKEFLAGS -u MAKELEVEL make -s -o all install PREFIX="$HOME/.local" BUILD="${BUILD:-build/gcc}" > "$folder/said" 2>&1
-claim $? 'it is installed'
+tap_result $? 'it is installed'
 sed 's/^/# /' "$folder/said"
 export PATH=$HOME/.local/bin:$PATH
 cd "$folder/work" || exit 2
@@ -55,7 +55,7 @@ for shell in bash zsh fish; do
     while IFS='|' read -r typed rest; do
         tm send-keys -t $shell -l "ringleader $typed" && tm send-keys -t $shell Tab
         shows $shell "ringleader $typed$rest"
-        claim $? "$shell: $typed"
+        tap_result $? "$shell: $typed"
         tm send-keys -t $shell C-u
         shows $shell ''
     done << 'LINES'

@@ -9,7 +9,7 @@ trap 'tm kill-server 2> /dev/null; rm -rf "$folder"' EXIT
 cd "$folder" || exit 2
 number=0 failed=0 session=it
 
-claim() { # STATUS TEXT
+tap_result() { # STATUS TEXT
     number=$((number + 1))
     if [ "$1" -eq 0 ]; then echo "ok $number - $2"; else echo "not ok $number - $2"; failed=1; fi
 }

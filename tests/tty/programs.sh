@@ -35,13 +35,13 @@ N
 
 tm new-session -d -s it -x 120 -y 40 "'$program' -n 3 -- sh node; echo ended \$?; exec sleep 600"
 see 'A leads'
-claim $? "the dashboard shows who leads"
+tap_result $? "the dashboard shows who leads"
 tm send-keys -t it K
 see 'B leads'
-claim $? "K kills a process, and another leads"
+tap_result $? "K kills a process, and another leads"
 tm send-keys -t it ' '
 see STOPPED && tm send-keys -t it q && see 'ended 0'
-claim $? "it ends"
+tap_result $? "it ends"
 tm kill-session -t it
 
 # shellcheck disable=SC2317
@@ -58,36 +58,36 @@ tm send-keys -t it "'$program' -n 3 -- sh clock" Enter
 # answer to a key shows that the dashboard has had a turn since then.
 see 'SPLIT BRAIN' && sleep 0.3 && tm send-keys -t it '~' && see 'this key does nothing' &&
     within 20 stand S && tm send-keys -t it C-z && see Stopped && within 20 stand T
-claim $? "Ctrl-Z stops programs with a clock of their own, too"
+tap_result $? "Ctrl-Z stops programs with a clock of their own, too"
 tm send-keys -t it fg Enter && within 20 stand S && see 'SPLIT BRAIN'
-claim $? "they go on with us"
+tap_result $? "they go on with us"
 tm send-keys -t it q && within 20 are 0
-claim $? "and end with us"
+tap_result $? "and end with us"
 tm kill-session -t it
 
 tm new-session -d -s it -x 120 -y 40 "'$program' -n 3 -- sleep $long; echo ended \$?; exec sleep 600"
 within 20 are 3 && tm send-keys -t it q && see 'ended 0' && ! shows 'broke the protocol'
-claim $? "keys are taken while programs start"
+tap_result $? "keys are taken while programs start"
 within 20 are 0
-claim $? "and nothing of them is left"
+tap_result $? "and nothing of them is left"
 
 "$program" run -q --time 1000s -n 3 leader-dies -- sh parent > /dev/null 2>&1 &
 within 20 are 9
-claim $? "three programs have three children each"
+tap_result $? "three programs have three children each"
 kill -KILL $!
 wait $! 2> /dev/null
 within 20 are 0
-claim $? "ringleader is killed, and nothing of its programs is left"
+tap_result $? "ringleader is killed, and nothing of its programs is left"
 within 20 no_folders
-claim $? "nor of their folders"
+tap_result $? "nor of their folders"
 
 "$program" run -q --time 1000s -n 3 leader-dies -- sh parent > /dev/null 2>&1 &
 within 20 are 9
 kill -TERM $!
 wait $!
 [ $? -eq 143 ]
-claim $? "a signal ends it, though its programs do not care"
+tap_result $? "a signal ends it, though its programs do not care"
 within 20 are 0
-claim $? "and nothing of them is left"
+tap_result $? "and nothing of them is left"
 echo "1..$number"
 exit $failed

@@ -20,17 +20,17 @@ for session in xterm-256color screen linux vt100 ansi; do
     tm new-session -d -s "$session" -x 120 -y 40 "TERM=$session '$program' -n 5 --engine sim --seed 3; exec sleep 600"
     see 'A leads' && tm send-keys -t "$session" K '?' Escape p Escape t Escape && see 'B leads' &&
         tm send-keys -t "$session" ' ' && see STOPPED
-    claim $? "$session: it is played"
+    tap_result $? "$session: it is played"
     still changes
     tm send-keys -t "$session" C-l
     still anew
     diff changes anew
-    claim $? "$session: drawn anew it shows what it showed"
+    tap_result $? "$session: drawn anew it shows what it showed"
     ! grep -q $'\x1b\\[[0-9;]*40m' anew
-    claim $? "$session: the background is the terminal's own"
+    tap_result $? "$session: the background is the terminal's own"
     tm send-keys -t "$session" q
     within 20 pane_is '#{pane_current_command} #{scroll_region_upper}-#{scroll_region_lower}' 'sleep 0-39'
-    claim $? "$session: the whole screen scrolls again"
+    tap_result $? "$session: the whole screen scrolls again"
 done
 
 # Wide characters and combining marks are covered by pages, and change their colours and places.
@@ -38,7 +38,7 @@ session=foreign
 tm new-session -d -s foreign -x 120 -y 40 "'$program' --engine sim --seed 1 -- python3 '$polyglot'; exec sleep 600"
 see '我是领导者' && tm send-keys -t foreign ' ' && see STOPPED &&
     tm send-keys -t foreign ':theme light' Enter && tm resize-window -t foreign -x 81 -y 25
-claim $? "foreign: it is played"
+tap_result $? "foreign: it is played"
 for key in '?' Escape e Escape Tab; do
     still before
     tm send-keys -t foreign "$key"
@@ -51,7 +51,7 @@ still changes
 tm send-keys -t foreign C-l
 still anew
 grep -q '我是领导者' anew && diff changes anew
-claim $? "foreign: drawn anew it shows what it showed"
+tap_result $? "foreign: drawn anew it shows what it showed"
 
 # The terminal is stopped until more has changed than fits between it and the program.
 session=stopped
@@ -65,12 +65,12 @@ for _ in $(seq 200); do
 done
 kill -CONT "$server"
 tm send-keys -t stopped ' ' && see STOPPED
-claim $? "stopped: it goes on when the terminal does"
+tap_result $? "stopped: it goes on when the terminal does"
 still changes
 tm send-keys -t stopped C-l
 still anew
 diff changes anew
-claim $? "stopped: drawn anew it shows what it showed"
+tap_result $? "stopped: drawn anew it shows what it showed"
 
 cat > keys << 'K'
 wait "A leads term 1"
@@ -91,6 +91,6 @@ tm new-session -d -s cast -x 100 -y 24 "cat bytes; tmux wait-for -S printed; sle
 tm wait-for printed
 still seen
 diff <(sed 's/ *$//' end.txt) <(sed 's/\x1b\[[0-9;]*m//g; s/ *$//' seen)
-claim $? "a recording ends in the screen that was saved"
+tap_result $? "a recording ends in the screen that was saved"
 echo "1..$number"
 exit $failed

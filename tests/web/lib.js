@@ -1,13 +1,13 @@
 // What the tests of the page share: a real Chromium, waiting for what should appear, and TAP.
 //
 //     #!/usr/bin/env node
-//     import { claims, open, shows } from './lib.js';
-//     await claims({
+//     import { runTests, open, shows } from './lib.js';
+//     await runTests({
 //       async 'a leader is elected'() { await shows(await open('#--seed 7'), /★ . leads/); },
 //     });
 //
-// A claim fails when it throws, and when one of its pages throws, logs an error or asks the network
-// for anything.  CLAIM=TEXT tries only those whose name contains that; PATIENCE_MS=5000 gives
+// A test fails when it throws, and when one of its pages throws, logs an error or asks the network
+// for anything.  TEST_NAME=TEXT tries only those whose name contains that; TIMEOUT_MS=5000 gives
 // up sooner.
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync } from 'node:fs';
@@ -24,11 +24,11 @@ export const PHONE = {
   viewport: { width: 360, height: 740 }, deviceScaleFactor: 3, isMobile: true, hasTouch: true,
 };
 
-const PATIENCE_MS = Number(process.env.PATIENCE_MS ?? 60000);
+const TIMEOUT_MS = Number(process.env.TIMEOUT_MS ?? 60000);
 const POLL_MS = 25;
 
 let browser;
-let complaints = []; // of the claim at hand
+let problems = []; // of the test at hand
 let servers = [];
 
 function skip(why) {
@@ -55,7 +55,7 @@ function launch() {
   return playwright().chromium.launch({ executablePath });
 }
 
-// A static host on this machine, until the claim ends: the page as /ringleader.html, and `files`,
+// A static host on this machine, until the test ends: the page as /ringleader.html, and `files`,
 // { '/name': html }.  Returns its address, without a slash at the end.
 export async function serve(files = {}) {
   const all = { '/ringleader.html': readFileSync(PAGE), '/favicon.ico': '', ...files };
@@ -69,42 +69,42 @@ export async function serve(files = {}) {
 }
 
 function watch(context) {
-  context.on('weberror', (error) => complaints.push(`the page threw: ${error.error().stack}`));
+  context.on('weberror', (error) => problems.push(`the page threw: ${error.error().stack}`));
   context.on('console', (message) => {
-    if (message.type() === 'error') complaints.push(`the page logged: ${message.text()}`);
+    if (message.type() === 'error') problems.push(`the page logged: ${message.text()}`);
   });
   context.on('request', (request) => {
     if (request.isNavigationRequest() || /^(blob|data):/.test(request.url())) return;
-    complaints.push(`the page asked for ${request.url()}`);
+    problems.push(`the page asked for ${request.url()}`);
   });
 }
 
-// A Page of Playwright, in a browser that remembers nothing, until the claim ends.
+// A Page of Playwright, in a browser that remembers nothing, until the test ends.
 //   address  '' or '#…' opens the page from disk; or a whole address, see serve()
 //   device   options of browser.newContext()
 export async function open(address = '', device = LAPTOP) {
   const context = await browser.newContext(device);
-  context.setDefaultTimeout(PATIENCE_MS);
+  context.setDefaultTimeout(TIMEOUT_MS);
   watch(context);
   const page = await context.newPage();
   await page.goto(/^(#|$)/.test(address) ? pathToFileURL(PAGE) + address : address);
   return page;
 }
 
-// Asks `look` again and again until its answer is truthy, and returns that.
-export async function until(what, look) {
-  for (const end = Date.now() + PATIENCE_MS; Date.now() < end; await pause(POLL_MS)) {
-    const seen = await look();
+// Asks `probe` again and again until its answer is truthy, and returns that.
+export async function until(what, probe) {
+  for (const end = Date.now() + TIMEOUT_MS; Date.now() < end; await pause(POLL_MS)) {
+    const seen = await probe();
     if (seen) return seen;
-    if (complaints.length > 0) break;
+    if (problems.length > 0) break;
   }
-  throw new Error(`waited in vain for ${what}`);
+  throw new Error(`timed out waiting for ${what}`);
 }
 
 // The text of an element of a Page or a Frame; of the screen, a line for each row.
 export async function text(page, selector = '#screen') {
-  const look = selector => document.querySelector(selector)?.innerText ?? '';
-  return (await page.evaluate(look, selector)).replaceAll('\ufe0e', '');
+  const probe = selector => document.querySelector(selector)?.innerText ?? '';
+  return (await page.evaluate(probe, selector)).replaceAll('\ufe0e', '');
 }
 
 // Waits until that text matches `pattern`, a RegExp or a part of it.  Returns the match.
@@ -119,25 +119,25 @@ export async function shows(page, pattern, selector = '#screen') {
   });
 }
 
-async function holds(claim) {
-  complaints = [];
-  await claim().catch((error) => complaints.push(error.stack));
+async function runTest(test) {
+  problems = [];
+  await test().catch((error) => problems.push(error.stack));
   for (const context of browser.contexts()) await context.close();
   for (const server of servers) server.close().closeAllConnections();
   servers = [];
-  return complaints.length === 0;
+  return problems.length === 0;
 }
 
 // Tries each of { name: async function }, one after the other.
-export async function claims(all) {
-  const wanted = Object.entries(all).filter(([name]) => name.includes(process.env.CLAIM ?? ''));
+export async function runTests(all) {
+  const selected = Object.entries(all).filter(([name]) => name.includes(process.env.TEST_NAME ?? ''));
   browser = await launch();
-  console.log(`1..${wanted.length}`);
-  for (const [index, [name, claim]] of wanted.entries()) {
-    const held = await holds(claim);
-    console.log(`${held ? 'ok' : 'not ok'} ${index + 1} - ${name.replaceAll('#', '\\#')}`);
-    for (const complaint of complaints) console.log(complaint.replace(/^/gm, '# '));
-    if (!held) process.exitCode = 1;
+  console.log(`1..${selected.length}`);
+  for (const [index, [name, test]] of selected.entries()) {
+    const passed = await runTest(test);
+    console.log(`${passed ? 'ok' : 'not ok'} ${index + 1} - ${name.replaceAll('#', '\\#')}`);
+    for (const problem of problems) console.log(problem.replace(/^/gm, '# '));
+    if (!passed) process.exitCode = 1;
   }
   await browser.close();
 }

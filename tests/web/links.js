@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 // Whatever stands behind # in a link is read with care.
 import assert from 'node:assert/strict';
-import { claims, open, shows, text } from './lib.js';
+import { runTests, open, shows, text } from './lib.js';
 
 const LEADS = /★ (.) leads/;
 
@@ -9,7 +9,7 @@ async function follow(page, hash) {
   await page.evaluate(hash => location.hash = hash, hash);
 }
 
-await claims({
+await runTests({
   async 'a link names a scenario and a time'() {
     const page = await open('#leader-in-minority --seed 7');
     await shows(page, /seed 7.*leader-in-minority/);

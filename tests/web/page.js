@@ -3,7 +3,7 @@
 // Method: do so in Chromium.
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
-import { claims, LAPTOP, open, PHONE, serve, shows, text, until } from './lib.js';
+import { runTests, LAPTOP, open, PHONE, serve, shows, text, until } from './lib.js';
 
 const FAST = '#--seed 7 --speed 10';
 
@@ -48,7 +48,7 @@ function longestLines() {
   return { across: longest(1) / cells('--col'), down: longest(width) / cells('--row') };
 }
 
-await claims({
+await runTests({
   async 'wide and joined letters keep to their columns'() {
     const page = await open("#--scenario 'say 跟随者 and تابع هنا'");
     await shows(page, /跟随者[^]*تابع هنا/);

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
-import { ROOT, claims, open, shows } from './lib.js';
+import { ROOT, runTests, open, shows } from './lib.js';
 
 const PROGRAM = process.env.RINGLEADER ?? `${ROOT}build/ringleader`;
 const SEEDS = ['1', '0xfedcba9876543210'];
@@ -38,7 +38,7 @@ page:   ${ours[i]}\nnative: ${line}`));
   assert.deepEqual([here.code, ours.length], [there.code, theirs.length], words.join(' '));
 }
 
-await claims({
+await runTests({
   async 'every built-in scenario gives the same trace, to the byte'() {
     const run = await inPage();
     const names = readdirSync(`${ROOT}assets/scenarios`).filter((name) => name.endsWith('.ring'));

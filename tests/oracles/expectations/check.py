@@ -16,13 +16,13 @@ from pathlib import Path
 HERE = Path(__file__).parent
 OPTIONS = {"sim": ["--engine", "sim"], "threads": ["--engine", "threads"], "program": ["--engine", "sim"], "system": [],
            "service": ["--store", "tests/data/systems/idle-store.sh", "--works", "batch"]}
-LACKS = ("has no store", "only a real system has nodes of other kinds")  # the refusals of words for nodes that count
+UNSUPPORTED = ("has no store", "only a real system has nodes of other kinds")  # the refusals of words for nodes that count
 MARK = re.compile(r"\s+# (fails|refused)(?:: (.*))?$")
 
 
 @dataclass
 class Case:
-    claim: str
+    title: str
     commands: dict = field(default_factory=dict)  # subject -> the rest of the command line
     lines: list = field(default_factory=list)
 
@@ -53,19 +53,19 @@ def messages_of(case, subject):
         options += " --set idle=30s"
     run = subprocess.run(f"ringleader run --format json --seed 1 {options} - {case.commands[subject]}", shell=True,
                          input="\n".join(case.lines), text=True, capture_output=True)
-    is_refused = run.returncode == 2
-    said = run.stderr.splitlines() if is_refused else json.loads(run.stdout)["runs"][0]["failures"]
-    return is_refused, {int(found[1]): line for line in said if (found := re.search(r"stdin:(\d+):", line))}
+    is_rejected = run.returncode == 2
+    lines = run.stderr.splitlines() if is_rejected else json.loads(run.stdout)["runs"][0]["failures"]
+    return is_rejected, {int(found[1]): line for line in lines if (found := re.search(r"stdin:(\d+):", line))}
 
 
-def mistakes_of(case, subject):
-    is_refused, messages = messages_of(case, subject)
-    for number, line, mark, words in case.marks():
+def problems_of(case, subject):
+    is_rejected, messages = messages_of(case, subject)
+    for number, line, mark, text in case.marks():
         message = messages.pop(number, None)
-        if message is None or is_refused != (mark == "refused"):
+        if message is None or is_rejected != (mark == "refused"):
             yield f"`{line}` is not {'failed' if mark == 'fails' else mark}: {message}"
-        elif words not in message:
-            yield f"`{words}` is not in: {message}"
+        elif text not in message:
+            yield f"`{text}` is not in: {message}"
     yield from (f"unexpected: {message}" for message in messages.values())
 
 
@@ -77,7 +77,7 @@ def vocabulary(kind):
 
 
 def gaps_of(cases, conditions, groups):
-    marked = [(line, mark == "fails" or words in LACKS) for case in cases for _, line, mark, words in case.marks()]
+    marked = [(line, mark == "fails" or text in UNSUPPORTED) for case in cases for _, line, mark, text in case.marks()]
     for condition in conditions:
         if not any(f"expect {condition} " in line + " " for line, _ in marked):
             yield f"no input on which `{condition}` fails"
@@ -93,8 +93,8 @@ def main():
     for subject in sys.argv[1:]:
         cases = [case for case in read_table() if subject in case.commands]
         for case in cases:
-            for mistake in mistakes_of(case, subject):
-                print(f"{subject}: {case.claim}: {mistake}")
+            for problem in problems_of(case, subject):
+                print(f"{subject}: {case.title}: {problem}")
         for gap in gaps_of(cases, conditions, groups):
             print(f"{subject}: {gap}")
         print(f"{subject}: {len(conditions)} conditions and {len(groups)} words for nodes were tried")

@@ -48,7 +48,7 @@ SHOWN = {
 }
 
 # Keys that only leave the screen of a lesson.
-WRONG = [", ,", "W", "< Space", "y Esc"]
+WRONG_KEYS = [", ,", "W", "< Space", "y Esc"]
 
 # Faults, and the commands for which a page would allow them after all.
 FAULTS = {"key i": "isolate partition heal", "key , , i": "isolate partition heal",
@@ -58,7 +58,7 @@ FAULTS = {"key i": "isolate partition heal", "key , , i": "isolate partition hea
 INTERRUPTED = "that was an experiment"
 
 # One thing to do, in parentheses that begin with "press" or "type".
-DEED = re.compile(r"(?<=type ):.*?(?= and press Enter)|\bp and (?:then )?Enter"
+ACTION = re.compile(r"(?<=type ):.*?(?= and press Enter)|\bp and (?:then )?Enter"
                   r"|\b(?:[1-9] and )?[Kkrsih]\b")
 
 
@@ -87,18 +87,18 @@ def pages(name):
     return found
 
 
-def deeds(text):
+def actions(text):
     """What the text tells its reader to do to the ring, as lines of a script."""
-    for deed in DEED.findall(" ".join(re.findall(r"\((?:press|type) .*?\)", text))):
-        if deed.startswith(":"):
-            yield f'type "{deed}"\nkey Enter'
+    for action in ACTION.findall(" ".join(re.findall(r"\((?:press|type) .*?\)", text))):
+        if action.startswith(":"):
+            yield f'type "{action}"\nkey Enter'
         else:
-            yield "key " + re.sub("and |then ", "", deed)
+            yield "key " + re.sub("and |then ", "", action)
 
 
-def steps(text, statements, chance):
+def steps(text, statements, rng):
     """What the last line of the page comes to say, each time with what to do then."""
-    todo, turns, asked = deeds(text), True, False
+    todo, turns, asked = actions(text), True, False
     for statement in statements:
         verb, _, rest = statement.partition(" ")
         if verb == "ask":
@@ -112,7 +112,7 @@ def steps(text, statements, chance):
             yield f"your turn: press {rest[4:]}", f"key {rest[4:]}\nsleep 400ms"
             turns = False
         elif verb == "choice" and not asked:
-            yield "what do you think?", f"key {chance.choice('12')}"
+            yield "what do you think?", f"key {rng.choice('12')}"
             turns, asked = False, True
         elif verb == "riddle":
             yield "your turn, with any keys", "key Enter"
@@ -123,32 +123,32 @@ def steps(text, statements, chance):
         yield "▸ Enter", "key Enter"
 
 
-def go_wrong(statements, chance):
+def press_wrong_key(statements, rng):
     """`t` leaves the lesson's screen for sure, so that it always takes one Enter to return."""
-    keys = [keys for keys in WRONG if f"wait key {keys[0]}" not in statements]
-    return (f"key {chance.choice(keys)}\nsleep 3s\nkey t\nwait \"Enter\"\nkey Enter\n"
+    keys = [keys for keys in WRONG_KEYS if f"wait key {keys[0]}" not in statements]
+    return (f"key {rng.choice(keys)}\nsleep 3s\nkey t\nwait \"Enter\"\nkey Enter\n"
             "wait-not \"Enter returns\"")
 
 
-def interrupt(statements, chance):
+def interrupt(statements, rng):
     """A fault that the page does not ask for, and the Enter that undoes it."""
     verbs = {line.split()[1] for line in statements if line.startswith("ask")}
     faults = [fault for fault, right in FAULTS.items() if not verbs & set(right.split())]
-    return (f'{chance.choice(faults)}\ntype ":note {INTERRUPTED}"\nkey Enter\nsleep 3s\n'
+    return (f'{rng.choice(faults)}\ntype ":note {INTERRUPTED}"\nkey Enter\nsleep 3s\n'
             'wait "undoes your"\nkey Enter\nwait-not "undoes your"')
 
 
-def script(name, wrong, chance):
+def script(name, wrong, rng):
     lines, all_pages = [], pages(name)
     for number, (text, statements) in enumerate(all_pages, 1):
         lines.append(f'wait "─ {name}: "\nwait "page {number} of {len(all_pages)} ─"')
-        todo = list(steps(text, statements, chance))
-        for i, (wanted, keys) in enumerate(todo):
+        todo = list(steps(text, statements, rng))
+        for i, (expected, keys) in enumerate(todo):
             last = number == len(all_pages) and i == len(todo) - 1
-            wait = f'wait "{"Enter" if last else wanted}"' if not last else 'wait-not "watch ..."'
+            wait = f'wait "{"Enter" if last else expected}"' if not last else 'wait-not "watch ..."'
             lines.append(wait)
             if wrong and i == 0:
-                lines += [go_wrong(statements, chance), wait, interrupt(statements, chance),
+                lines += [press_wrong_key(statements, rng), wait, interrupt(statements, rng),
                           f'wait "page {number} of"', wait]
             if i == len(todo) - 1:
                 lines.append("sleep 100ms\nscreen -")
@@ -156,14 +156,14 @@ def script(name, wrong, chance):
     return lines
 
 
-def play(names, course, wrong, seed):
+def run_lessons(names, course, wrong, seed):
     """The screens at the ends of all pages, and what was done to the lessons' own rings."""
-    chance, lines = random.Random(seed), ["timeout 90s", "key ="]
+    rng, lines = random.Random(seed), ["timeout 90s", "key ="]
     for name in names:
         if not course:
             title = (SCENARIOS / f"{name}.ring").read_text()[2:32]
             lines += ["key L /", f"type {name}", f'click "{title}"']
-        lines += script(name, wrong, chance)
+        lines += script(name, wrong, rng)
     with tempfile.TemporaryDirectory() as folder:
         run = subprocess.run(["ringleader", "--no-terminal", "--engine", "sim", "--seed", "1",
                               "--size", "80x24", "--keys", "-", "--trace", f"{folder}/t"]
@@ -182,7 +182,7 @@ def play(names, course, wrong, seed):
                      for event in events]
 
 
-def judge(texts, screens, done):
+def check_pages(texts, screens, done):
     assert len(texts) == len(screens)
     for text, rows in zip(texts, screens):
         ring = "\n".join(rows[:16] + rows[21:])
@@ -204,9 +204,9 @@ def main():
     texts = [text for name in names for text, _ in pages(name)]
     if not course:
         assert all(any(says in text for text in texts) for says in SHOWN), "a page has changed"
-    right, wrong = (play(names, course, wrong, seed) for wrong in (False, True))
-    judge(texts, *right)
-    judge(texts, *wrong)
+    right, wrong = (run_lessons(names, course, wrong, seed) for wrong in (False, True))
+    check_pages(texts, *right)
+    check_pages(texts, *wrong)
     if right[1] != wrong[1]:
         print("wrong keys have reached a lesson's own ring:",
               *difflib.unified_diff(*([text for text, _ in run[1]] for run in (right, wrong))),

@@ -25,7 +25,7 @@ CASES = Path(__file__).resolve().parents[2] / "data/logs/cases"
 
 
 def satisfies(value, condition):
-    path, operator, wanted = re.fullmatch(r"([\w.]*) ?([=~<>]) (.*)", condition).groups()
+    path, operator, expected = re.fullmatch(r"([\w.]*) ?([=~<>]) (.*)", condition).groups()
     for key in filter(None, path.split(".")):
         if isinstance(value, list):
             value = {str(index): entry for index, entry in enumerate(value)}
@@ -33,25 +33,25 @@ def satisfies(value, condition):
 
     text = value if isinstance(value, str) else json.dumps(value)
     if operator == "=":
-        return text == wanted
+        return text == expected
     if operator == "~":
-        return re.search(wanted, text) is not None
+        return re.search(expected, text) is not None
     if value is None:
         return False
-    return value < float(wanted) if operator == "<" else value > float(wanted)
+    return value < float(expected) if operator == "<" else value > float(expected)
 
 
-def holds(answer, statement):
+def holds(response, statement):
     if statement.startswith("no "):
-        return not holds(answer, statement[3:])
+        return not holds(response, statement[3:])
 
     of_list = re.fullmatch(r"(\w+): ?(.*)", statement)
     if not of_list:
-        return satisfies(answer, statement)
+        return satisfies(response, statement)
 
     name, rest = of_list.groups()
     conditions = re.split(r", (?=[\w.]+ [=~<>] )", rest) if rest else []
-    return any(all(satisfies(entry, one) for one in conditions) for entry in answer[name])
+    return any(all(satisfies(entry, one) for one in conditions) for entry in response[name])
 
 
 def explain(case, *options):
@@ -60,17 +60,17 @@ def explain(case, *options):
 
 
 def failures(case):
-    answer = json.loads(explain(case, "--format", "json"))
-    answer["text"] = re.sub(r"\s*\n\s*(> )?", " ", explain(case))
+    response = json.loads(explain(case, "--format", "json"))
+    response["text"] = re.sub(r"\s*\n\s*(> )?", " ", explain(case))
     statements = (case / "expect").read_text().splitlines()
-    return [one for one in statements if one and one[0] != "#" and not holds(answer, one)]
+    return [one for one in statements if one and one[0] != "#" and not holds(response, one)]
 
 
 def main():
     names = sys.argv[1:] or sorted(case.name for case in CASES.iterdir() if case.is_dir())
-    wrong = [f"{name}: NOT {one}" for name in names for one in failures(CASES / name)]
-    print("\n".join(wrong) or "all statements hold")
-    return bool(wrong)
+    problems = [f"{name}: NOT {one}" for name in names for one in failures(CASES / name)]
+    print("\n".join(problems) or "all statements hold")
+    return bool(problems)
 
 
 if __name__ == "__main__":

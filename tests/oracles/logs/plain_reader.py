@@ -28,32 +28,32 @@ NAMED_ZONES = {"Z": "+00", " UTC": "+00", " GMT": "+00", " CET": "+01", " CEST":
 EPOCH = re.compile(r'(?:^|"ts": ?)(1\d{9}(?:\.\d+)?|1\.\d+e\+?09)')
 
 
-def east_s(zone):
+def utc_offset_s(zone):
     sign, hours, minutes = re.search(r"([+-])(\d\d):?(\d*)", NAMED_ZONES.get(zone, zone)).groups()
     return int(sign + "1") * (int(hours) * 3600 + int(minutes or 0) * 60)
 
 
-def stamps_in(text, year, local_s=0):
+def timestamps_in(text, year, local_s=0):
     """Each time in a line, in seconds since 1970, or since midnight if it has no date.  One without
     a zone is `local_s` east of UTC."""
-    stamps = [float(number) for number in EPOCH.findall(text)]
+    timestamps = [float(number) for number in EPOCH.findall(text)]
     for time in TIME.finditer(text):
         hour, minute, second, zone = time.groups()
-        stamp = int(hour) * 3600 + int(minute) * 60 + float(second.replace(",", "."))
-        stamp -= east_s(zone) if zone else local_s
+        timestamp = int(hour) * 3600 + int(minute) * 60 + float(second.replace(",", "."))
+        timestamp -= utc_offset_s(zone) if zone else local_s
         before = text[:time.start()][-30:]
         date = next(filter(None, (form.search(before) for form in DATES)), None)
         if date:
             month = MONTHS.index(date["month"]) + 1 if date["month"] in MONTHS else date["month"]
             day = (date.groupdict().get("year") or year, month, date["day"], 0, 0, 0)
-            stamp += calendar.timegm(tuple(map(int, day)))
-        stamps.append(stamp)
-    return stamps
+            timestamp += calendar.timegm(tuple(map(int, day)))
+        timestamps.append(timestamp)
+    return timestamps
 
 
 # ---- lines
 
-STAMP_KEYS = ("ts", "timestamp", "@timestamp", "$date")
+TIMESTAMP_KEYS = ("ts", "timestamp", "@timestamp", "$date")
 
 
 @lru_cache(None)
@@ -66,7 +66,7 @@ def local_zone_s(path):
     """A line shows the zone of its file if it has one time both without a zone and with one."""
     for line in lines_of(path):
         if [bool(time[3]) for time in TIME.findall(line)[:2]] == [False, True]:
-            local, universal = stamps_in(line, 2000)[:2]
+            local, universal = timestamps_in(line, 2000)[:2]
             off_s = (local - universal + DAY_S / 2) % DAY_S - DAY_S / 2
             if abs(off_s - round(off_s / 1800) * 1800) < 2:
                 return round(off_s / 1800) * 1800
@@ -74,13 +74,13 @@ def local_zone_s(path):
 
 
 @lru_cache(None)
-def stamps_at(path, number, year):
+def timestamps_at(path, number, year):
     """The stamps of a line, or else of the line above it, if that has nothing but a stamp."""
     lines = lines_of(path)
-    stamps = stamps_in(lines[number - 1], year, local_zone_s(path))
-    if not stamps and number > 1 and re.fullmatch(r"=\w+ REPORT=+ \S+ =+|[^A-Za-z]*", lines[number - 2]):
-        return stamps_in(lines[number - 2], year, local_zone_s(path))
-    return stamps
+    timestamps = timestamps_in(lines[number - 1], year, local_zone_s(path))
+    if not timestamps and number > 1 and re.fullmatch(r"=\w+ REPORT=+ \S+ =+|[^A-Za-z]*", lines[number - 2]):
+        return timestamps_in(lines[number - 2], year, local_zone_s(path))
+    return timestamps
 
 
 def fields_of(record):
@@ -92,7 +92,7 @@ def fields_of(record):
 
 
 @lru_cache(None)
-def readings_of(line):
+def variants_of_line(line):
     """The line with its quotes escaped and without, or else its JSON as `message key=value`."""
     try:
         record, end = json.JSONDecoder(strict=False).raw_decode(line, line.index('{"'))
@@ -101,7 +101,7 @@ def readings_of(line):
 
     fields = list(fields_of(record))
     messages = [value for key, value in fields if key in ("msg", "message", "@message", "log")]
-    pairs = " ".join(f"{key}={value}" for key, value in fields if key not in STAMP_KEYS)
+    pairs = " ".join(f"{key}={value}" for key, value in fields if key not in TIMESTAMP_KEYS)
     flat = " ".join([line[:line.index('{"')], *messages[:1], pairs]).replace("\n", " ")
     return [flat] if line.startswith("{") and end == len(line) else [flat, line]
 
@@ -164,17 +164,17 @@ def rules_for(system):
 compiled = lru_cache(None)(re.compile)
 
 
-def can_say(rule, sentence):
+def can_produce(rule, sentence):
     return re.search(".*".join(map(re.escape, re.split(r"\{\w+\}", rule.says))), sentence)
 
 
 def matches(rule, line):
-    return any(rule.literal in text and compiled(rule.regex).search(text) for text in readings_of(line))
+    return any(rule.literal in text and compiled(rule.regex).search(text) for text in variants_of_line(line))
 
 
 @lru_cache(None)
 def texts_of(path):
-    return ["\n".join(readings_of(line)) for line in lines_of(path)]
+    return ["\n".join(variants_of_line(line)) for line in lines_of(path)]
 
 
 @lru_cache(None)

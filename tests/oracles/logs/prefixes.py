@@ -28,7 +28,7 @@ PREFIXES = {
 }
 
 
-def dress(form, name, lines):
+def add_prefixes(form, name, lines):
     node, *program = name.split(".")[:-1]
     return "".join(
         form.format(
@@ -56,7 +56,7 @@ def without_quotations(value):
     }
 
 
-def answer(files):
+def response(files):
     with tempfile.TemporaryDirectory() as folder:
         for name, text in files.items():
             Path(folder, name).write_text(text)
@@ -75,7 +75,7 @@ def read_logs(folder):
 
 def check(folder):
     logs = read_logs(folder)
-    bare = answer({name: dress("{line}", name, lines) for name, lines in logs.items()})
+    bare = response({name: add_prefixes("{line}", name, lines) for name, lines in logs.items()})
     assert bare["leaders"]
 
     different = []
@@ -83,8 +83,8 @@ def check(folder):
     for kind, form in {**FRAMES, **PREFIXES}.items():
         if kind in PREFIXES and "{program}" not in form and not has_one_program:
             continue
-        files = {name: dress(form, name, lines) for name, lines in logs.items()}
-        if answer(files if kind in FRAMES else {"paste.log": "".join(files.values())}) != bare:
+        files = {name: add_prefixes(form, name, lines) for name, lines in logs.items()}
+        if response(files if kind in FRAMES else {"paste.log": "".join(files.values())}) != bare:
             different.append(kind)
     print(f"{folder.name}:", "DIFFERENT with " + ", ".join(different) if different else "the same")
 

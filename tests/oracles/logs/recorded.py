@@ -13,8 +13,8 @@ from periods import NEVER, Periods
 NEEDED = re.compile(r'"event":"(command|ready|role|start|stop|pause|resume)"')
 
 
-def seconds(stamp):
-    return datetime.fromisoformat(stamp.replace("Z", "+00:00")).timestamp()
+def seconds(timestamp):
+    return datetime.fromisoformat(timestamp.replace("Z", "+00:00")).timestamp()
 
 
 def read_lines(path):

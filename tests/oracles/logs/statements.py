@@ -10,7 +10,7 @@ import sys
 from pathlib import Path
 
 sys.dont_write_bytecode = True
-from plain_reader import DAY_S, can_say, lines_of, matches, readings_of, rules_for, search, stamps_at
+from plain_reader import DAY_S, can_produce, lines_of, matches, variants_of_line, rules_for, search, timestamps_at
 from recorded import seconds
 
 ROUNDING_S = 0.0021  # times are printed in milliseconds
@@ -24,13 +24,13 @@ PROBLEMS = {"cause", "request", "obstacle", "symptom"}
 LISTS_OF_NAMES = ("nodes", "other_groups", "mixed_logs", "unknown_order")
 
 
-class Unfounded(Exception):
+class UnsupportedStatement(Exception):
     pass
 
 
-def require(condition, complaint):
+def require(condition, error_text):
     if not condition:
-        raise Unfounded(complaint)
+        raise UnsupportedStatement(error_text)
 
 
 def place(line):
@@ -47,134 +47,134 @@ def words(text):
     return re.findall(r"[^\W_]+", text)
 
 
-class Answer:
-    def __init__(self, logs, said, text):
-        self.logs, self.said, self.text = logs, said, text
-        self.rules = rules_for(said["system"])
+class ResultChecker:
+    def __init__(self, logs, result, text):
+        self.logs, self.result, self.text = logs, result, text
+        self.rules = rules_for(result["system"])
 
     # ---- one line
 
     def check_quote(self, line):
         """A quote may be cut in a word at either end, and JSON is quoted in another order."""
-        whole = " ".join([source(line), *readings_of(source(line))])
+        whole = " ".join([source(line), *variants_of_line(source(line))])
         require(line["text"] and all(word in whole for word in words(line["text"])),
                 "the quote is not from its line")
 
-    def check_time(self, line, stamp, writer=None):
-        if stamp is None:
+    def check_time(self, line, timestamp, writer=None):
+        if timestamp is None:
             # Behind other words, a time may be a part of the message.
             require(not re.match(r"\W?\d{4}-\d\d-\d\d[ T]\d", source(line)), "the time is left out")
             return
 
-        offsets_s = [one["ahead_s"] for one in self.said["clocks"] if writer in (None, one["node"])]
-        if not offsets_s or writer is None or self.said["backward_stamps"]:
+        offsets_s = [one["ahead_s"] for one in self.result["clocks"] if writer in (None, one["node"])]
+        if not offsets_s or writer is None or self.result["backward_stamps"]:
             offsets_s.append(0)
 
-        for written in stamps_at(*place(line), stamp[:4]):
+        for written in timestamps_at(*place(line), timestamp[:4]):
             for offset_s in offsets_s:
-                off_s = seconds(stamp) + offset_s - written
+                off_s = seconds(timestamp) + offset_s - written
                 if abs(off_s if written > DAY_S else (off_s + 1) % DAY_S - 1) < ROUNDING_S:
                     return
-        raise Unfounded("the time is not that of its line")
+        raise UnsupportedStatement("the time is not that of its line")
 
     def check_meaning(self, line, meanings):
         require(any(rule.means & meanings and matches(rule, source(line)) for rule in self.rules),
                 "no rule gives the line that meaning")
 
-    def rules_behind(self, told):
-        return [rule for rule in self.rules if rule.block == told.get("name")
-                and (not rule.block or can_say(rule, told["says"]))]
+    def rules_behind(self, statement):
+        return [rule for rule in self.rules if rule.block == statement.get("name")
+                and (not rule.block or can_produce(rule, statement["says"]))]
 
-    def check_event(self, told, kinds):
-        self.check_quote(told["line"])
-        self.check_time(told["line"], told["at"], told["node"])
-        require(any(matches(rule, source(told["line"])) for rule in self.rules_behind(told)
+    def check_event(self, statement, kinds):
+        self.check_quote(statement["line"])
+        self.check_time(statement["line"], statement["at"], statement["node"])
+        require(any(matches(rule, source(statement["line"])) for rule in self.rules_behind(statement)
                     if rule.means & kinds), "no rule says that of the line")
 
     # ---- two lines
 
-    def check_period(self, told):
-        first, last = told["first_line"], told["last_line"]
+    def check_period(self, statement):
+        first, last = statement["first_line"], statement["last_line"]
         self.check_quote(first)
         self.check_quote(last)
-        writer = None if "other" in told else told["node"]
-        self.check_time(first, told["from"], writer)
+        writer = None if "other" in statement else statement["node"]
+        self.check_time(first, statement["from"], writer)
 
         # A stamp of whole seconds may seem to lie before the first line.  It is then rounded up.
-        is_coarse = told["from"] and any(stamp % 1 == 0 and 0 < seconds(told["from"]) - stamp < 1
-                                         for stamp in stamps_at(*place(last), told["from"][:4]))
-        if not (is_coarse and told["until"] == told["from"]):
-            self.check_time(last, told["until"], writer)
+        is_coarse = statement["from"] and any(timestamp % 1 == 0 and 0 < seconds(statement["from"]) - timestamp < 1
+                                         for timestamp in timestamps_at(*place(last), statement["from"][:4]))
+        if not (is_coarse and statement["until"] == statement["from"]):
+            self.check_time(last, statement["until"], writer)
 
-    def check_length(self, told):
-        length_s = max(seconds(told["until"]) - seconds(told["from"]), 0)
-        require(abs(told["length_s"] - length_s) < ROUNDING_S, "the length is not that of its lines")
+    def check_length(self, statement):
+        length_s = max(seconds(statement["until"]) - seconds(statement["from"]), 0)
+        require(abs(statement["length_s"] - length_s) < ROUNDING_S, "the length is not that of its lines")
 
     # ---- statements
 
-    def check_lead(self, told):
+    def check_lead(self, statement):
         """A line that names its own writer as the leader is a claim, too."""
         claims = CLAIMS | HAS_LED | {"follows"}
-        self.check_period(told)
-        self.check_meaning(told["first_line"], claims)
-        self.check_meaning(told["last_line"], ENDS if told["ended"] else claims)
-        require(any((one["node"], one["line"]["file"]) == (told["node"], told["first_line"]["file"])
-                    for one in self.said["timeline"]), "the line is another node's")
+        self.check_period(statement)
+        self.check_meaning(statement["first_line"], claims)
+        self.check_meaning(statement["last_line"], ENDS if statement["ended"] else claims)
+        require(any((one["node"], one["line"]["file"]) == (statement["node"], statement["first_line"]["file"])
+                    for one in self.result["timeline"]), "the line is another node's")
 
-    def check_overlap(self, told):
-        self.check_period(told)
-        if told["length_s"] is not None:
-            self.check_length(told)
-        for node in (told["node"], told["other"]):
-            require(any(lead["node"] == node and lead["from"] <= told["from"] and told["until"] <= lead["until"]
-                        for lead in self.said["leaders"]), "no lead of that node covers it")
+    def check_overlap(self, statement):
+        self.check_period(statement)
+        if statement["length_s"] is not None:
+            self.check_length(statement)
+        for node in (statement["node"], statement["other"]):
+            require(any(lead["node"] == node and lead["from"] <= statement["from"] and statement["until"] <= lead["until"]
+                        for lead in self.result["leaders"]), "no lead of that node covers it")
 
-    def check_change(self, told):
-        self.check_event(told, CHANGES)
-        self.check_quote(told["last_line"])
-        self.check_time(told["last_line"], told["until"], told["node"])
+    def check_change(self, statement):
+        self.check_event(statement, CHANGES)
+        self.check_quote(statement["last_line"])
+        self.check_time(statement["last_line"], statement["until"], statement["node"])
 
-    def check_problem(self, told):
-        self.check_event(told, PROBLEMS)
-        self.check_period(told)
-        rules = self.rules_behind(told)
-        says = next(rule.says for rule in rules if matches(rule, source(told["line"])))
+    def check_problem(self, statement):
+        self.check_event(statement, PROBLEMS)
+        self.check_period(statement)
+        rules = self.rules_behind(statement)
+        says = next(rule.says for rule in rules if matches(rule, source(statement["line"])))
         rules = [rule for rule in rules if rule.says == says]
-        named = {place(told[key]) for key in ("line", "first_line", "last_line")}
+        named = {place(statement[key]) for key in ("line", "first_line", "last_line")}
         found = {(log, number) for log in self.logs for rule in rules for number in search(rule, log)}
         require(named <= found, "no rule says that of the line")
 
         # The sentence is counted for each peer.  A line that other blocks match, too, or in a file of
         # several writers, may count elsewhere.
-        alike = [one for one in self.said["problems"] if (one["name"], one["node"]) == (told["name"], told["node"])
-                 and any(can_say(rule, one["says"]) and matches(rule, source(one["line"])) for rule in rules)]
-        file = told["line"]["file"]
-        rivals = [rule for rule in self.rules if rule.block and rule.says != says]
-        if told is alike[0]:
+        alike = [one for one in self.result["problems"] if (one["name"], one["node"]) == (statement["name"], statement["node"])
+                 and any(can_produce(rule, one["says"]) and matches(rule, source(one["line"])) for rule in rules)]
+        file = statement["line"]["file"]
+        competitors = [rule for rule in self.rules if rule.block and rule.says != says]
+        if statement is alike[0]:
             sure = {(log, number) for log, number in found if log == file
                     and not any(rule.has_least for rule in rules)
-                    and Path(log).name.split(".")[0] == told["node"]
-                    and not any(matches(rule, lines_of(log)[number - 1]) for rule in rivals)}
+                    and Path(log).name.split(".")[0] == statement["node"]
+                    and not any(matches(rule, lines_of(log)[number - 1]) for rule in competitors)}
             require(len(sure) <= sum(one["times"] for one in alike), "the count is not that of the lines")
 
-        writes = {one["line"]["file"] for one in self.said["timeline"] + alike if one["node"] == told["node"]}
+        writes = {one["line"]["file"] for one in self.result["timeline"] + alike if one["node"] == statement["node"]}
         possible = {(log, number) for log, number in found if log in writes} | named
-        if "{who}" in says and told["peer"] not in self.said["nodes"]:
+        if "{who}" in says and statement["peer"] not in self.result["nodes"]:
             possible = {(log, number) for log, number in possible
-                        if all(word in lines_of(log)[number - 1] for word in words(told["peer"]))}
-        require(len(named) <= told["times"] <= len(possible), "the count is not that of the lines")
+                        if all(word in lines_of(log)[number - 1] for word in words(statement["peer"]))}
+        require(len(named) <= statement["times"] <= len(possible), "the count is not that of the lines")
 
-    def check_clock(self, told):
+    def check_clock(self, statement):
         for key, sign in (("first_line", ">"), ("last_line", "<")):
-            self.check_quote(told[key])
-            self.check_meaning(told[key], {word for rule in self.rules for word in rule.means
+            self.check_quote(statement[key])
+            self.check_meaning(statement[key], {word for rule in self.rules for word in rule.means
                                            if word[0] == sign})
 
-    def check_step(self, told):
-        self.check_quote(told["first_line"])
-        self.check_quote(told["last_line"])
-        before, after = (stamps_at(*place(told[key]), "2000") for key in ("first_line", "last_line"))
-        require(any(abs(a - b - told["back_s"]) < ROUNDING_S for a in before for b in after),
+    def check_step(self, statement):
+        self.check_quote(statement["first_line"])
+        self.check_quote(statement["last_line"])
+        before, after = (timestamps_at(*place(statement[key]), "2000") for key in ("first_line", "last_line"))
+        require(any(abs(a - b - statement["back_s"]) < ROUNDING_S for a in before for b in after),
                 "the stamps do not run backwards by that much")
 
     # ---- the whole answer
@@ -182,8 +182,8 @@ class Answer:
     def check_order(self):
         """A log may have its newest line first."""
         numbers = {}
-        for told in self.said["timeline"]:
-            numbers.setdefault((told["line"]["file"], told["node"]), []).append(told["line"]["line"])
+        for statement in self.result["timeline"]:
+            numbers.setdefault((statement["line"]["file"], statement["node"]), []).append(statement["line"]["line"])
         for some in numbers.values():
             require(sorted(some) in (some, some[::-1]), "the lines of a log are out of order")
 
@@ -199,7 +199,7 @@ class Answer:
 
         counts = re.match(r"(\d+) leads?(?: with (\d+) overlaps?)?, (\d+) events?, (\d+) known", self.text)
         require(counts and [int(count or 0) for count in counts.groups()]
-                == [len(self.said[key]) for key in ("leaders", "overlaps", "timeline", "problems")],
+                == [len(self.result[key]) for key in ("leaders", "overlaps", "timeline", "problems")],
                 "the first line does not count the lists")
 
     def checks(self):
@@ -207,7 +207,7 @@ class Answer:
         of_list = {"leaders": self.check_lead, "overlaps": self.check_overlap,
                    "timeline": self.check_change, "problems": self.check_problem,
                    "clocks": self.check_clock, "backward_stamps": self.check_step}
-        for key, rows in self.said.items():
+        for key, rows in self.result.items():
             if key in of_list:
                 yield from ((f"{key}[{i}]", of_list[key], one) for i, one in enumerate(rows))
             elif isinstance(rows, list):
@@ -215,31 +215,31 @@ class Answer:
         yield "timeline", self.check_order
         yield "text", self.check_text
 
-    def complaints(self):
+    def errors(self):
         for what, check, *arguments in self.checks():
             try:
                 check(*arguments)
-            except Unfounded as complaint:
-                yield f"{what}: {complaint}"
+            except UnsupportedStatement as error_text:
+                yield f"{what}: {error_text}"
 
 
 def explain(folder):
     """The logs in a folder, and the answer for them as JSON and as text."""
     logs = sorted(str(file) for file in Path(folder).glob("*.log*"))
-    said, text = (subprocess.run(["ringleader", "explain", *options, *logs], encoding="utf-8",
+    result, text = (subprocess.run(["ringleader", "explain", *options, *logs], encoding="utf-8",
                                  stdin=subprocess.DEVNULL, capture_output=True).stdout
                   for options in (["--format", "json"], []))
-    return logs, json.loads(said or "{}"), text
+    return logs, json.loads(result or "{}"), text
 
 
 def main():
-    wrong = []
+    problems = []
     for folder in sys.argv[1:] or sys.exit(__doc__):
-        logs, said, text = explain(folder)
-        complaints = Answer(logs, said, text).complaints() if said.get("system") else ["no answer"]
-        wrong += [f"{folder}: {one}" for one in complaints]
-    print("\n".join(wrong) or "each statement rests on its lines")
-    return bool(wrong)
+        logs, result, text = explain(folder)
+        errors = ResultChecker(logs, result, text).errors() if result.get("system") else ["no answer"]
+        problems += [f"{folder}: {one}" for one in errors]
+    print("\n".join(problems) or "each statement rests on its lines")
+    return bool(problems)
 
 
 if __name__ == "__main__":

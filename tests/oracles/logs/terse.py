@@ -14,23 +14,23 @@ def lines(statement):
     return f"({place(statement['first_line'])} to {place(statement['last_line'])})"
 
 
-def show(answer):
-    for lead in answer["leaders"]:
+def show(response):
+    for lead in response["leaders"]:
         print("led:", lead["node"], lines(lead), *["ended"] * lead["ended"])
-    for overlap in answer["overlaps"]:
+    for overlap in response["overlaps"]:
         length = "no length" if overlap["length_s"] is None else f"{overlap['length_s']:g} s"
         print("overlap:", overlap["other"], overlap["node"], lines(overlap), length,
               *["if the clocks agree"] * overlap["assumes_clocks_agree"])
-    for problem in answer["problems"]:
+    for problem in response["problems"]:
         print("problem:", problem["name"], "of", problem["node"], *filter(None, [problem["peer"]]), f"x{problem['times']}", lines(problem))
-    for log in answer["mixed_logs"]:
+    for log in response["mixed_logs"]:
         print("mixed:", log)
-    for clock in answer["clocks"]:
+    for clock in response["clocks"]:
         print("clock:", clock["node"], "varies" if clock["varies"] else f"{clock['ahead_s']:+.1f} s", lines(clock))
-    for step in answer["backward_stamps"]:
+    for step in response["backward_stamps"]:
         print(f"backwards: {step['back_s']:g} s", lines(step))
-    if answer["other_groups"]:
-        print("group:", answer["group"], "and not", *answer["other_groups"])
+    if response["other_groups"]:
+        print("group:", response["group"], "and not", *response["other_groups"])
 
 
 show(json.loads(subprocess.check_output(["ringleader", "explain", "--format", "json", *sys.argv[1:]])))

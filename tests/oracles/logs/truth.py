@@ -103,7 +103,7 @@ def keep(trace, logs, place):
         Path(name).write_bytes(gzip.compress(text.encode(), mtime=0))
 
 
-def ask(logs, run):
+def run_explain(logs, run):
     """The answer, or None if the logs are refused, or about another election."""
     with tempfile.TemporaryDirectory() as folder:
         variants.write_logs(logs, folder)
@@ -111,10 +111,10 @@ def ask(logs, run):
                               capture_output=True, text=True)
     if done.returncode not in (0, 2):
         sys.exit(f"explain: exit {done.returncode}: {done.stderr}")
-    said = json.loads(done.stdout) if done.returncode == 0 else {}
-    if said.get("group") in (*OTHER_ELECTIONS, *run.voters):
+    result = json.loads(done.stdout) if done.returncode == 0 else {}
+    if result.get("group") in (*OTHER_ELECTIONS, *run.voters):
         return None
-    return said or None
+    return result or None
 
 
 def show_truth(run):
@@ -123,7 +123,7 @@ def show_truth(run):
         print(f"{time - run.zero:6.1f}  {node} {state}")
 
 
-def judge_run(folder, run, options):
+def check_run(folder, run, options):
     """Prints the complaints, and returns what is to be counted."""
     truth, logs, count = Truth(run), variants.read_logs(folder), Counter(runs=1)
     if options.keep:
@@ -136,20 +136,20 @@ def judge_run(folder, run, options):
             continue
         if options.write:
             variants.write_logs(files, options.write / name)
-        said = ask(files, run) or defaultdict(list)
-        verdict, extent = Verdict(truth, said), "whole" if name == "whole" else "cut"
-        complaints = [f"false in {one}" for one in verdict.false_statements()]
-        count[extent, "all"] += sum(len(said[key]) for key in KINDS)
-        count[extent, "some"] += len(complaints)
+        result = run_explain(files, run) or defaultdict(list)
+        verdict, extent = Verdict(truth, result), "whole" if name == "whole" else "cut"
+        errors = [f"false in {one}" for one in verdict.false_statements()]
+        count[extent, "all"] += sum(len(result[key]) for key in KINDS)
+        count[extent, "some"] += len(errors)
 
         if name == "whole":
             omissions = verdict.omissions()
-            complaints += [f"missing in {key}: {one}" for key in omissions for one in omissions[key]]
-            for key, real in zip(KINDS, (truth.reigns, truth.overlaps())):
+            errors += [f"missing in {key}: {one}" for key in omissions for one in omissions[key]]
+            for key, real in zip(KINDS, (truth.leaderships, truth.overlaps())):
                 count[key, "all"] += len(real)
                 count[key, "some"] += len(real) - len(omissions[key])
-        for complaint in complaints:
-            print(f"{folder.parent.name}/{folder.name} {name}: {complaint}")
+        for error_text in errors:
+            print(f"{folder.parent.name}/{folder.name} {name}: {error_text}")
     return count
 
 
@@ -172,7 +172,7 @@ def main():
     counts = defaultdict(Counter)
     for folder, run in (one for path in options.runs for one in runs_in(path)):
         if run.ready is not None and not run.has_clock_steps:
-            counts[run.system] += judge_run(folder, run, options)
+            counts[run.system] += check_run(folder, run, options)
     if not counts:
         sys.exit("There is no run whose cluster has started and whose clocks do not step.")
 

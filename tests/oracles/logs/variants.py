@@ -62,16 +62,16 @@ def beginning_late(logs, members, at):
 
 def variants_of(logs, run, seed):
     """(name, logs) for the whole logs, and for each way to leave some out or to cut them."""
-    dice, members = random.Random(f"{seed} {run.zero:.0f}"), members_of(logs)
+    rng, members = random.Random(f"{seed} {run.zero:.0f}"), members_of(logs)
     yield "whole", logs
     for member in members:
         yield f"without-{member}", without(logs, member)
         yield f"only-{member}", only(logs, member)
 
     for whose, some in [("all", members)] + [(member, [member]) for member in members]:
-        begin, end = (int(dice.uniform(run.ready, run.end)) for _ in range(2))
+        begin, end = (int(rng.uniform(run.ready, run.end)) for _ in range(2))
         yield f"late-{whose}", beginning_late(logs, some, begin)
         yield f"early-{whose}", ending_early(logs, some, end)
 
-    begin, end = sorted(int(dice.uniform(run.ready, run.end)) for _ in range(2))
+    begin, end = sorted(int(rng.uniform(run.ready, run.end)) for _ in range(2))
     yield "excerpt", beginning_late(ending_early(logs, members, end), members, begin)

@@ -15,14 +15,14 @@ sys.dont_write_bytecode = True
 import plain_programs
 
 # the verdict, the program, options; `+`: only with ALL=1
-GALLERY = """
+EXAMPLES = """
 vote-and-term    forgetful             -n 2 --set terms=1,property=vote-and-term
 election-safety  votes-before-storing  -n 3 --set terms=1,duplicates=0,property=election-safety
 +holds           votes-before-storing  -n 3 --set terms=1,duplicates=0,property=election-safety,whole-answers
 +election-safety forgets-its-vote      -n 3 --set terms=1,duplicates=0,property=election-safety
 +holds           raft                  -n 2 --set terms=2,losses=1,resigns=1,property=election-safety,property=vote-and-term
 """
-RINGS = ["-n 3 --set terms=1,duplicates=0,channel=1,property=election-safety",
+CONFIGURATIONS = ["-n 3 --set terms=1,duplicates=0,channel=1,property=election-safety",
          "-n 2 --set terms=2,duplicates=0,property=vote-and-term",
          "-n 3 --set terms=1,kills=0,property=election-safety",
          "-n 2 --set terms=2,kills=0,losses=1,property=election-safety",
@@ -31,15 +31,15 @@ ALL = bool(os.environ.get("ALL"))
 results = []
 
 
-def claim(holds, text):
-    results.append(holds)
-    print("ok" if holds else "not ok", len(results), "-", text, flush=True)
+def tap_result(passed, text):
+    results.append(passed)
+    print("ok" if passed else "not ok", len(results), "-", text, flush=True)
 
 
 def check(arguments):
     command = [os.environ.get("RINGLEADER", "build/ringleader"), "test", "--only", "model", "-j1", "--format", "json"]
-    with tempfile.TemporaryDirectory() as kept:
-        done = subprocess.run(command + ["--keep", kept] + arguments, capture_output=True, text=True)
+    with tempfile.TemporaryDirectory() as saved:
+        done = subprocess.run(command + ["--keep", saved] + arguments, capture_output=True, text=True)
     if not done.stdout:
         return f"exit {done.returncode} {done.stderr}"
     search = json.loads(done.stdout)["runs"][0]
@@ -49,33 +49,33 @@ def check(arguments):
     return "holds" if search.get("property", "recovery") == "recovery" else search["property"]
 
 
-def compare_gallery():
-    for line in GALLERY.strip().split("\n"):
+def compare_examples():
+    for line in EXAMPLES.strip().split("\n"):
         expected, name, *options = line.lstrip("+").split()
         if ALL or not line.startswith("+"):
             arguments = options + ["--", "python3", f"assets/nodes/{name}.py"]
             ours, plain = check(arguments), plain_programs.search(arguments)
-            claim(ours == plain == expected, f"{name} {' '.join(options)}: {ours}, plainly {plain}")
+            tap_result(ours == plain == expected, f"{name} {' '.join(options)}: {ours}, plainly {plain}")
 
 
 def compare_random(program, seeds):
     for seed in seeds:
-        ring = RINGS[seed % len(RINGS)]
-        arguments = ring.split() + ["--", program, str(seed)]
+        configuration = CONFIGURATIONS[seed % len(CONFIGURATIONS)]
+        arguments = configuration.split() + ["--", program, str(seed)]
         plain = plain_programs.search(["--set", "states=8000"] + arguments)
         if plain == "stopped":
-            claim(True, f"mistaken {seed} {ring} # skip too many states for the plain search")
+            tap_result(True, f"mistaken {seed} {configuration} # skip too many states for the plain search")
             continue
         ours = check(arguments)
         # where a program exits, each search may meet something else first
         both_fail = {ours, plain} in ({"node-protocol", "election-safety"}, {"node-protocol", "vote-and-term"})
-        claim(ours == plain or both_fail, f"mistaken {seed} {ring}: {ours}, plainly {plain}")
+        tap_result(ours == plain or both_fail, f"mistaken {seed} {configuration}: {ours}, plainly {plain}")
 
 
 def main():
     first, last = os.environ.get("AGREE_SEEDS", "2..30" if ALL else "2..8").split("..")
     if "AGREE_SEEDS" not in os.environ:
-        compare_gallery()
+        compare_examples()
     with tempfile.TemporaryDirectory() as folder:
         subprocess.run(["cc", "-o", f"{folder}/mistaken", "tests/data/nodes/mistaken.c"], check=True)
         compare_random(f"{folder}/mistaken", range(int(first), int(last) + 1))

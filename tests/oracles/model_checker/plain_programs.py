@@ -19,7 +19,7 @@ import json
 import subprocess
 import sys
 
-Node = collections.namedtuple("Node", "up life stored memory timer role term")
+Node = collections.namedtuple("Node", "up incarnation stored memory timer role term")
 # links[a * n + b]: the bodies under way from a to b; leaders: every (term, node) that has led
 State = collections.namedtuple("State", "nodes links leaders kills losses duplicates resigns")
 
@@ -43,7 +43,7 @@ class Search:
         self.names = [chr(ord("A") + i) for i in range(self.n)]
         self.processes = {}  # the youngest of each node
 
-    def talk(self, i, sender, body, **more):
+    def exchange(self, i, sender, body, **more):
         line = dict(src=sender, dest=self.names[i], now_ms=0, seed=0, body=body, **more)
         process = self.processes[i]
         print(json.dumps(line, separators=(",", ":")), file=process.stdin, flush=True)
@@ -60,17 +60,17 @@ class Search:
             self.processes.pop(i).communicate()
 
     @functools.lru_cache(maxsize=None)
-    def answer_to_init(self, i, stored, life):
+    def init_reply(self, i, stored, incarnation):
         self.end(i)
         self.processes[i] = subprocess.Popen(
             self.options.program, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
-        return self.talk(i, "ringleader", dict(
+        return self.exchange(i, "ringleader", dict(
             type="init", msg_id=1, node_id=self.names[i], node_ids=self.names, ringleader=1,
-            stored=json.loads(stored), life=life))
+            stored=json.loads(stored), incarnation=incarnation))
 
     @functools.lru_cache(maxsize=None)
-    def answer(self, i, memory, sender, body):
-        return self.talk(i, sender, json.loads(body), memory=json.loads(memory))
+    def reply(self, i, memory, sender, body):
+        return self.exchange(i, sender, json.loads(body), memory=json.loads(memory))
 
     def killed(self, state, i):
         node = state.nodes[i]._replace(up=False, memory=None, timer=False, role="follower")
@@ -84,18 +84,18 @@ class Search:
             return state
         return state._replace(links=put(state.links, at, link + (body,)))
 
-    def demand(self, name, holds):
-        if not holds and name in (self.options.property or [name]):
+    def require(self, name, passed):
+        if not passed and name in (self.options.property or [name]):
             raise Violation(name)
 
     def reported(self, state, i, body):
         old, leaders = state.nodes[i], state.leaders
         term = body.get("term", old.term)
         term = (term, "") if isinstance(term, int) else term and tuple(term)
-        self.demand("vote-and-term", term is None or old.term is None or term >= old.term)
+        self.require("vote-and-term", term is None or old.term is None or term >= old.term)
         role = body.get("role", old.role if term == old.term else "follower")
         if role == "leader" and term is not None:
-            self.demand("election-safety", all(led != term or who == i for led, who in leaders))
+            self.require("election-safety", all(led != term or who == i for led, who in leaders))
             leaders |= {(term, i)}
         timer = body["wake_in_ms"] is not None if "wake_in_ms" in body else old.timer
         node = old._replace(memory=text(body["memory"]), timer=timer, role=role, term=term)
@@ -117,13 +117,13 @@ class Search:
             elif body["type"] == "state":
                 yield self.reported(state, i, body)
 
-    def told(self, state, i, sender, body):
-        return self.performed(state, i, self.answer(i, state.nodes[i].memory, sender, body))
+    def deliver(self, state, i, sender, body):
+        return self.performed(state, i, self.reply(i, state.nodes[i].memory, sender, body))
 
     def started(self, state, i, may_crash=True):
-        node = state.nodes[i]._replace(up=True, life=state.nodes[i].life + 1)
+        node = state.nodes[i]._replace(up=True, incarnation=state.nodes[i].incarnation + 1)
         state = state._replace(nodes=put(state.nodes, i, node))
-        return self.performed(state, i, self.answer_to_init(i, node.stored, node.life), may_crash)
+        return self.performed(state, i, self.init_reply(i, node.stored, node.incarnation), may_crash)
 
     def moves(self, state):
         for i, node in enumerate(state.nodes):
@@ -134,19 +134,19 @@ class Search:
                 yield self.killed(state, i)
             if node.timer:
                 woken = state._replace(nodes=put(state.nodes, i, node._replace(timer=False)))
-                yield from self.told(woken, i, "ringleader", '{"type": "wake"}')
+                yield from self.deliver(woken, i, "ringleader", '{"type": "wake"}')
             if state.resigns and node.role == "leader":
                 asked = state._replace(resigns=state.resigns - 1)
-                yield from self.told(asked, i, "ringleader", '{"type": "resign"}')
+                yield from self.deliver(asked, i, "ringleader", '{"type": "resign"}')
         for at, link in enumerate(state.links):
             if not link:
                 continue
             sender, to = self.names[at // self.n], at % self.n
             rest = state._replace(links=put(state.links, at, link[1:]))
-            yield from self.told(rest, to, sender, link[0])
+            yield from self.deliver(rest, to, sender, link[0])
             if state.duplicates:
                 twice = state._replace(duplicates=state.duplicates - 1)
-                yield from self.told(twice, to, sender, link[0])
+                yield from self.deliver(twice, to, sender, link[0])
             if state.losses:
                 yield rest._replace(losses=state.losses - 1)
 

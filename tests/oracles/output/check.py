@@ -24,9 +24,9 @@ from pathlib import Path
 sys.dont_write_bytecode = True
 
 import runs
-from cluster import World
+from cluster import Cluster
 
-SURFACES = ["incident", "narration", "verdict", "dashboard", "reports", "explanation", "tap"]
+OUTPUTS = ["incident", "narration", "verdict", "dashboard", "reports", "explanation", "tap"]
 COMMANDS = ["configurations", "search"]
 RUNS_AT_SCALE_1 = {"built-in": 8, "fickle": 6, "held": 1, "program": 1, "configurations": 1, "search": 1}
 
@@ -38,7 +38,7 @@ def expand(name):
     return [f"{kind}:{seed}" for seed in range(int(first), int(last) + 1)] if dots else [name]
 
 
-def spoiled(trace):
+def corrupted(trace):
     """A copy of the trace in which A and B have changed places, so that most of what is said about it is false."""
     header, rest = Path(trace).read_text("utf-8").split("\n", 1)
     copy = Path(trace).with_name("spoiled.jsonl")
@@ -46,31 +46,31 @@ def spoiled(trace):
     return copy
 
 
-def surfaces_of(name, only):
+def outputs_of(name, only):
     kind = name.partition(":")[0]
-    return [surface for surface in ([kind] if kind in COMMANDS else SURFACES) if not only or surface in only]
+    return [output_name for output_name in ([kind] if kind in COMMANDS else OUTPUTS) if not only or output_name in only]
 
 
-def complaints_about(job):
-    name, surfaces, parent, keeps, spoils = job
+def check_run(job):
+    name, output_names, parent, saves, corrupts = job
     folder = Path(parent) / name.replace(":", "-")
     shutil.rmtree(folder, ignore_errors=True)
     folder.mkdir()
     found = []
 
     def read(trace):
-        return World(spoiled(trace) if spoils else trace)
+        return Cluster(corrupted(trace) if corrupts else trace)
 
     try:
         kind, _, seed = name.partition(":")
         run = runs.Run(name, folder) if kind in COMMANDS else runs.make(name, folder)
         about = (int(seed), read) if kind in COMMANDS else (read(run.trace),)
-        for surface in surfaces:
-            run.random.seed(f"{name} {surface}")
-            found += [f"{name} {surface}: {text}" for text in importlib.import_module(surface).check(run, *about)]
+        for output_name in output_names:
+            run.random.seed(f"{name} {output_name}")
+            found += [f"{name} {output_name}: {text}" for text in importlib.import_module(output_name).check(run, *about)]
     except Exception:
         found.append(f"{name}: {traceback.format_exc()}")
-    if not (keeps and found):
+    if not (saves and found):
         shutil.rmtree(folder)
     return found
 
@@ -93,13 +93,13 @@ def main():
         parent.mkdir(parents=True, exist_ok=True)
         if any(name.startswith(("fickle:", "held:", *COMMANDS)) for name in names):
             runs.compile_nodes(parent)
-        jobs = [(name, surfaces, parent, bool(options.keep), options.spoil) for name in names
-                if (surfaces := surfaces_of(name, options.only))]
-        found = [text for texts in pool.imap(complaints_about, jobs) for text in texts]
+        jobs = [(name, output_names, parent, bool(options.keep), options.spoil) for name in names
+                if (output_names := outputs_of(name, options.only))]
+        found = [text for texts in pool.imap(check_run, jobs) for text in texts]
 
     if options.spoil:
-        for surface in dict.fromkeys(surface for _, surfaces, *_ in jobs for surface in surfaces):
-            print(surface, "notices" if any(re.match(rf"\S+ {surface}: .*false", text) for text in found) else "is blind")
+        for output_name in dict.fromkeys(output_name for _, output_names, *_ in jobs for output_name in output_names):
+            print(output_name, "notices" if any(re.match(rf"\S+ {output_name}: .*false", text) for text in found) else "is blind")
         return 0
 
     for text in found[:options.most]:

@@ -19,7 +19,7 @@ import re
 from collections import namedtuple
 from functools import cached_property, reduce
 
-FOR_EVER = 1 << 62
+FOREVER = 1 << 62
 MESSAGES = ("send", "deliver", "drop")
 LEADER_WORDS = ("leader", "master", "primary")
 
@@ -29,7 +29,7 @@ Node = namedtuple(
         "status",  # "unborn", "up", "paused" or "down"
         "cause",  # if paused: "pause" or "disk"; if down: "kill", "crash", "shutdown" or "error"
         "status_since_us",
-        "life",  # how often it has started
+        "incarnation",  # how often it has started
         "role",  # "follower", "candidate" or "leader"; a node that is down is a follower
         "word",  # its own word for the role, such as "starting"
         "role_since_us",
@@ -111,20 +111,20 @@ def offset_us(written):
     return -total_us if written.startswith("-") else total_us
 
 
-class Moment:
+class Snapshot:
     """The cluster at the time t_us, after the event `seq`."""
 
     __slots__ = ("world", "t_us", "seq", "node", "cuts", "held", "members")
 
-    def __init__(self, world, t_us, seq, node, cuts, held, members):
-        self.world, self.t_us, self.seq = world, t_us, seq
+    def __init__(self, cluster, t_us, seq, node, cuts, held, members):
+        self.cluster, self.t_us, self.seq = cluster, t_us, seq
         self.node = node  # name -> Node
         self.cuts = cuts  # the directed links (from, to) that are cut
         self.held = held  # those of them that keep their messages
         self.members = members  # whose votes count
 
     def moved(self, t_us, seq):
-        return Moment(self.world, t_us, seq, self.node, self.cuts, self.held, self.members)
+        return Snapshot(self.cluster, t_us, seq, self.node, self.cuts, self.held, self.members)
 
     def where(self, test):
         return frozenset(name for name, node in self.node.items() if test(node))
@@ -155,16 +155,16 @@ class Moment:
 
     def apart(self, names):
         """Are some of these running nodes without a path between them?  None leads through a monitor or a proxy."""
-        relays = self.running() - self.world.of_kind("monitor", "proxy")
+        relays = self.running() - self.cluster.of_kind("monitor", "proxy")
         return any(not names & self.running() <= self.side(name, relays) for name in names & self.running())
 
-    def are_rivals(self, names):
+    def is_leader_conflict(self, names):
         """Are these more leaders than there may be?"""
-        return self.apart(names) if self.world.has_many_leaders else len(names) > 1
+        return self.apart(names) if self.cluster.has_many_leaders else len(names) > 1
 
     def commands(self, name, *words):
         """Those so far that have named the node."""
-        return [each for each in self.world.commands if each.seq <= self.seq and each.word in words and name in each.nodes]
+        return [each for each in self.cluster.commands if each.seq <= self.seq and each.word in words and name in each.nodes]
 
     def clock_us(self, name):
         """How far its wall clock is ahead."""
@@ -175,15 +175,15 @@ class Moment:
 
     def unplugged(self):
         return reduce(lambda nodes, command: unplugged_after(command, nodes),
-                      (command for command in self.world.commands if command.seq <= self.seq), frozenset())
+                      (command for command in self.cluster.commands if command.seq <= self.seq), frozenset())
 
     def rules(self):
         """The firewall rules in force, as pairs of a node and the words that follow the nodes in its command."""
         rules = set()
-        if not any(command.word == "block" for command in self.world.commands):
+        if not any(command.word == "block" for command in self.cluster.commands):
             return rules
 
-        for command in (command for command in self.world.commands if command.seq <= self.seq):
+        for command in (command for command in self.cluster.commands if command.seq <= self.seq):
             words = re.sub(r"^\S+(?: [A-J])+", "", command.text)
             named = {(name, words) for name in command.nodes}
             if command.word == "block":
@@ -203,12 +203,12 @@ class Moment:
 
     def is_wiped(self, name):
         """Will its next life begin with an empty disk?"""
-        began = [event["seq"] for event in self.world.of("start", node=name) if event["seq"] <= self.seq]
+        began = [event["seq"] for event in self.cluster.of("start", node=name) if event["seq"] <= self.seq]
         return any(command.seq > max(began, default=0) for command in self.commands(name, "wipe"))
 
     def component(self, name, which):
         """What has become of a node's "manager" or "server": "is down", "hangs" or None."""
-        changes = [event.get("change") for event in self.world.of(which, "start", "stop", node=name)
+        changes = [event.get("change") for event in self.cluster.of(which, "start", "stop", node=name)
                    if event["seq"] <= self.seq and event.get("change") not in ("missed", "not_paused", "not_stopped")]
         return {"killed": "is down", "exited": "is down", "stopped": "is down", "paused": "hangs"}.get(changes[-1])
 
@@ -217,15 +217,15 @@ class Moment:
         node = self.node[name]
         if node.role == "leader":
             return name
-        if self.world.subject == "built-in" and self.t_us >= node.vote_until_us:
+        if self.cluster.subject == "built-in" and self.t_us >= node.vote_until_us:
             return None
         return node.follows
 
     def follows_winner(self, name, leader):
         """Does the node follow one that has had a lease by now?  In the built-in election, it must be of the node's term."""
         return self.names(name) == leader and any(
-            lease["seq"] <= self.seq and (self.world.subject != "built-in" or lease["term"] == self.node[name].term)
-            for lease in self.world.of("lease", node=leader))
+            lease["seq"] <= self.seq and (self.cluster.subject != "built-in" or lease["term"] == self.node[name].term)
+            for lease in self.cluster.of("lease", node=leader))
 
     def followers(self, leader):
         return frozenset(name for name in self.node if name != leader and self.names(name) == leader)
@@ -257,15 +257,15 @@ class Moment:
 
     def voters(self):
         """Whose votes count: the list that most nodes have reported, or the setting, or else the members."""
-        lists = {event["node"]: frozenset(event["voters"]) for event in self.world.of("voters") if event["seq"] <= self.seq}
+        lists = {event["node"]: frozenset(event["voters"]) for event in self.cluster.of("voters") if event["seq"] <= self.seq}
         reported = [voters for voters in lists.values() if voters]
         if reported:
             return max(reported, key=reported.count)
-        return frozenset(self.world.header.get("voters") or self.members - self.world.of_kind("monitor", "proxy"))
+        return frozenset(self.cluster.header.get("voters") or self.members - self.cluster.of_kind("monitor", "proxy"))
 
     def quorum(self):
         """How many votes of `members` a leader needs."""
-        if self.world.subject == "built-in" and self.world.header["quorum"] == "none":
+        if self.cluster.subject == "built-in" and self.cluster.header["quorum"] == "none":
             return 1
         return len(self.voters()) // 2 + 1
 
@@ -286,13 +286,13 @@ def node_after(node, event, built_in):
     kind, now = event["event"], event["t_us"]
     if kind == "start":
         term = term_of(event) if built_in else node.term  # a program's term is in the trace only when it changes
-        return Node(status="up", status_since_us=now, life=node.life + 1, role_since_us=now, term=term,
+        return Node(status="up", status_since_us=now, incarnation=node.incarnation + 1, role_since_us=now, term=term,
                     voted_for=event.get("voted"), vote_until_us=event.get("vote_until_us", 0), disk=node.disk)
     if kind == "stop" or (kind == "error" and event.get("ended") and node.status != "down"):
         cause = "error" if kind == "error" else node.stopping or "kill"
         if node.status == "down":
             return node
-        return Node(status="down", cause=cause, status_since_us=now, life=node.life, role_since_us=now,
+        return Node(status="down", cause=cause, status_since_us=now, incarnation=node.incarnation, role_since_us=now,
                     term=node.term, voted_for=node.voted_for, disk=node.disk)
     if kind == "fence" and event["action"] != "on" and node.status != "down":
         return node._replace(stopping="fence")
@@ -321,7 +321,7 @@ def node_after(node, event, built_in):
                              vote_until_us=event["vote_until_us"],
                              polling=node.polling and event["leader"] == event["node"])
     if kind == "lease":
-        until_us = FOR_EVER if event["until_us"] is None else event["until_us"]
+        until_us = FOREVER if event["until_us"] is None else event["until_us"]
         return node._replace(lease_until_us=until_us, lease_votes=frozenset(event.get("votes", ())),
                              lease_term=term_of(event))
     if kind == "follow":
@@ -350,7 +350,7 @@ def window(printed):
     return first_us, first_us + 10 ** (6 - len(digits)) - 1
 
 
-class World:
+class Cluster:
     """A whole trace.  `header` and `verdict` are its first and last line; `verdict` is None if it is cut short."""
 
     def __init__(self, path):
@@ -374,11 +374,11 @@ class World:
         self.commands = [parse_command(event, self.names) for event in self.of("command")]
         self.violations = self.of("violation")
         self._changes = self._replay()
-        self._seqs = [moment.seq for moment in self._changes]
+        self._seqs = [snapshot.seq for snapshot in self._changes]
 
     def _replay(self):
         """The moment after each event that changes something."""
-        now = Moment(self, 0, 0, dict.fromkeys(self.names, Node()), frozenset(), frozenset(), frozenset(self.names))
+        now = Snapshot(self, 0, 0, dict.fromkeys(self.names, Node()), frozenset(), frozenset(), frozenset(self.names))
         changes, commands = [now], {command.seq: command for command in self.commands}
         severed = held = unplugged = frozenset()
         for event in self.events:
@@ -402,7 +402,7 @@ class World:
                 node = {**node, name: changed}
             else:
                 continue
-            now = Moment(self, event["t_us"], event["seq"], node, cuts, held, members)
+            now = Snapshot(self, event["t_us"], event["seq"], node, cuts, held, members)
             changes.append(now)
         return changes
 
@@ -417,7 +417,7 @@ class World:
     def event(self, seq):
         return self.events[seq - self.events[0]["seq"]]
 
-    def of(self, *kinds, node=None, from_us=0, until_us=FOR_EVER):
+    def of(self, *kinds, node=None, from_us=0, until_us=FOREVER):
         """The events of these kinds in their order; both times are included."""
         found = [event for kind in kinds for event in self._by_kind.get(kind, ())
                  if from_us <= event["t_us"] <= until_us and node in (None, event.get("node"))]
@@ -438,18 +438,18 @@ class World:
 
     # ---- moments ----
 
-    def _moment(self, t_us, seq):
+    def _snapshot(self, t_us, seq):
         return self._changes[bisect.bisect_right(self._seqs, seq) - 1].moved(t_us, seq)
 
     def after(self, seq):
-        return self._moment(self.event(seq)["t_us"], seq)
+        return self._snapshot(self.event(seq)["t_us"], seq)
 
     def before(self, seq):
-        return self._moment(self.event(seq)["t_us"], seq - 1)
+        return self._snapshot(self.event(seq)["t_us"], seq - 1)
 
     def at(self, t_us):
         count = bisect.bisect_right(self._times, t_us)
-        return self._moment(t_us, self.events[count - 1]["seq"] if count else 0)
+        return self._snapshot(t_us, self.events[count - 1]["seq"] if count else 0)
 
     def during(self, from_us, until_us):
         """Every state between two times, in order: the one before the events of from_us, the one after each event
@@ -476,31 +476,31 @@ class World:
     @cached_property
     def instants(self):
         """The last state of each instant at which something changes."""
-        return list({moment.t_us: moment for moment in self.during(0, self.end_us)}.values())
+        return list({snapshot.t_us: snapshot for snapshot in self.during(0, self.end_us)}.values())
 
-    def stretches(self, test):
+    def intervals(self, test):
         """The longest stretches (from_us, until_us) in which the test is true.  One that lasts ends at end_us.
         What is true only between two events of one instant does not count."""
         found, since_us = [], None
-        for moment in self.instants:
-            holds = test(moment)
+        for snapshot in self.instants:
+            holds = test(snapshot)
             if holds and since_us is None:
-                since_us = moment.t_us
+                since_us = snapshot.t_us
             elif not holds and since_us is not None:
-                found.append((since_us, moment.t_us))
+                found.append((since_us, snapshot.t_us))
                 since_us = None
         return found if since_us is None else found + [(since_us, self.end_us)]
 
     def since(self, t_us, test):
         """Since when the test has been true at this time without a break; None if it is not true."""
-        return next((begin for begin, end in self.stretches(test)
+        return next((begin for begin, end in self.intervals(test)
                      if begin <= t_us and (t_us < end or end == self.end_us)), None)
 
     # ---- what added up ----
 
     def overlaps(self):
         """The stretches in which several nodes lead."""
-        return self.stretches(lambda moment: len(moment.leaders()) > 1)
+        return self.intervals(lambda snapshot: len(snapshot.leaders()) > 1)
 
     def elections(self):
         """The `role` events with which a node begins to lead, or leads in a new term."""
@@ -509,11 +509,11 @@ class World:
             return old.role != "leader" or old.term != term_of(event)
         return [event for event in self.of("role") if event["role"] in LEADER_WORDS and is_new(event)]
 
-    def voters(self, leader, term, until_us=FOR_EVER):
+    def voters(self, leader, term, until_us=FOREVER):
         """Built-in election: who has voted for this node in this term."""
         return frozenset(vote["node"] for vote in self.of("vote", until_us=until_us)
                          if (vote["leader"], vote["term"]) == (leader, term))
 
-    def writes(self, kind, node=None, until_us=FOR_EVER):
+    def writes(self, kind, node=None, until_us=FOREVER):
         """Real systems: how many writes are known to be "acknowledged" or "lost" by that time."""
         return sum(event["count"] for event in self.of(kind, node=node, until_us=until_us))

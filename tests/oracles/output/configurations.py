@@ -6,14 +6,14 @@ import re
 
 import reports
 import runs
-from metrics import NUMBERS, Measures, number_complaints
+from metrics import METRICS, Metrics, metric_errors
 from sentences import require
 from situations import takeovers
-from tap import summary_complaints
+from tap import summary_errors
 from verdict import REASONS, has_failed
 
 KEYS = {"failover": "failover_us", "downtime": "downtime_us", "split brain": "split_brain_us", "lost writes": "lost_writes"}
-STAYED, NOT_COME = -1, 1 << 61  # how a failover is ranked that was not needed, and one that was still waited for
+STAYED, NOT_REACHED = -1, 1 << 61  # how a failover is ranked that was not needed, and one that was still waited for
 
 
 def percentile(values, percent):
@@ -25,8 +25,8 @@ class Trial:
     """One configuration with one seed.  `row` is its entry in JSON."""
 
     def __init__(self, run, row, read):
-        self.row, self.world = row, read(run.trace)
-        self.measures = Measures(self.world, run.result["t_us"])
+        self.row, self.cluster = row, read(run.trace)
+        self.metrics = Metrics(self.cluster, run.result["t_us"])
         self.word = {0: "PASS", 1: "FAIL", 3: "OPEN"}[run.exit_code]
         self.numbers = re.search(r"^(?:PASS|FAIL|OPEN) .*\n +(.*)", run.output, flags=re.M)[1]
 
@@ -36,25 +36,25 @@ class Trial:
     def rank(self, name):
         """None if the number was not measured."""
         if name == "failover" and self.numbers.startswith(("no failover", "no new leader")):
-            return STAYED if self.numbers.startswith("no failover") else NOT_COME
+            return STAYED if self.numbers.startswith("no failover") else NOT_REACHED
         summary = self.row["summary"]
-        return NOT_COME + summary[KEYS[name]] if summary.get(name.replace(" ", "_") + "_goes_on") else summary[KEYS[name]]
+        return NOT_REACHED + summary[KEYS[name]] if summary.get(name.replace(" ", "_") + "_goes_on") else summary[KEYS[name]]
 
     def has_cell(self, name, cell):
-        measures, span = self.measures, cell.removesuffix("+")
-        goes_on = {"downtime": measures.is_surely_down, "split brain": measures.is_surely_split}.get(name, bool)()
+        metrics, span = self.metrics, cell.removesuffix("+")
+        goes_on = {"downtime": metrics.is_certainly_down, "split brain": metrics.is_certainly_split}.get(name, bool)()
         if span != cell:
-            return NUMBERS.verdict(f"{name} {span} (still going on when the run ended)", measures)
+            return METRICS.verdict(f"{name} {span} (still going on when the run ended)", metrics)
         if cell == "0":
             return self.rank(name) == 0 and not goes_on
-        return NUMBERS.verdict("no failover" if cell == "none" else f"{name} {cell}", measures) and not goes_on
+        return METRICS.verdict("no failover" if cell == "none" else f"{name} {cell}", metrics) and not goes_on
 
-    def complaints(self):
-        yield from require((self.word == "FAIL") == has_failed(self.world) and (self.row["exit"] == 0) == (self.word == "PASS"), "holds", self)
-        yield from REASONS.complaints(self.row["reason"], self.measures)
-        yield from summary_complaints(self.row["summary"], self.measures)
-        yield from number_complaints(self.numbers, self.measures)
-        for key, value in ("two_leaders_us", self.measures.claimed_us()), ("elections", len(takeovers(self.world))):
+    def errors(self):
+        yield from require((self.word == "FAIL") == has_failed(self.cluster) and (self.row["exit"] == 0) == (self.word == "PASS"), "holds", self)
+        yield from REASONS.errors(self.row["reason"], self.metrics)
+        yield from summary_errors(self.row["summary"], self.metrics)
+        yield from metric_errors(self.numbers, self.metrics)
+        for key, value in ("two_leaders_us", self.metrics.claimed_us()), ("elections", len(takeovers(self.cluster))):
             yield from require(self.row[key] == value, f"{key}: {self.row[key]}", (value, self))
 
 
@@ -80,14 +80,14 @@ def counts(trials):
     return f"{words.count('PASS')} passed, {words.count('FAIL')} failed"
 
 
-def row_complaints(trials, cells, percent):
+def row_errors(trials, cells, percent):
     """A column in which nothing was measured is left out."""
     for name in KEYS:
         yield from require(is_cell(trials, name, cells.get(name, "-"), percent), f"p{percent} of {name}: {cells}", trials)
     yield from require(cells.get("verdict") in (None, shown(trials).word), f"verdict: {cells}", trials)
 
 
-def table_complaints(lines, table):
+def table_errors(lines, table):
     """The rows of the terminal or of the report, and the counts below them."""
     headings, labels = [], []
     for line in lines:
@@ -96,47 +96,47 @@ def table_complaints(lines, table):
             headings = cells
         elif label in table:
             labels.append(label)
-            yield from row_complaints(table[label], dict(zip(headings, cells)), 50)
+            yield from row_errors(table[label], dict(zip(headings, cells)), 50)
         elif label.startswith("worst of"):
             yield from require(label == f"worst of {len(table[labels[-1]])}", label, table)
-            yield from row_complaints(table[labels[-1]], dict(zip(headings, cells)), 100)
+            yield from row_errors(table[labels[-1]], dict(zip(headings, cells)), 100)
         elif told := re.match(r"(\w+) +(\S+): (\d+ passed, \d+ failed)", line):
             yield from require((told[1], told[3]) == (shown(table[told[2]]).word, counts(table[told[2]])), line, table)
 
     yield from require(labels == list(table), "the rows", labels)
 
 
-def section_complaints(text, trials, until_us):
+def section_errors(text, trials, until_us):
     trial = shown(trials)
     yield from require(reports.plain_text(text).splitlines()[0] == trial.row["name"], "the heading", trial)
-    yield from number_complaints(re.search(r"^(?:failover|no) .*", reports.plain_text(text), flags=re.M)[0], trial.measures)
-    yield from reports.markdown_complaints(reports.with_headings(text), trial.measures, until_us)
+    yield from metric_errors(re.search(r"^(?:failover|no) .*", reports.plain_text(text), flags=re.M)[0], trial.metrics)
+    yield from reports.markdown_errors(reports.with_headings(text), trial.metrics, until_us)
 
 
-def report_complaints(folder, table):
+def report_errors(folder, table):
     markdown, page = ((folder / name).read_text("utf-8") for name in ("report.md", "report.html"))
     overview, *sections = re.split(r"^### ", markdown, flags=re.M)
     yield from require(counts(sum(table.values(), [])) in overview, "the counts", table)
-    yield from table_complaints(reports.plain_text(overview).splitlines(), table)
+    yield from table_errors(reports.plain_text(overview).splitlines(), table)
 
-    until_us = max(shown(trials).measures.now_us for trials in table.values())
+    until_us = max(shown(trials).metrics.now_us for trials in table.values())
     for trials, text, part in zip(table.values(), sections, page.split("<h2")[1:], strict=True):
-        yield from section_complaints(text, trials, until_us)
-        yield from reports.html_complaints(part, text, shown(trials).measures)
-    yield from reports.row_complaints(page, overview)
+        yield from section_errors(text, trials, until_us)
+        yield from reports.html_errors(part, text, shown(trials).metrics)
+    yield from reports.row_errors(page, overview)
 
 
-def draw_comparison(draw, seed):
+def random_comparison(rng, seed):
     """Returns a scenario, the settings of its configurations, and the words for the nodes."""
     if seed % 2:
-        settings = ["quorum=active", "quorum=majority", "quorum=none", "max-downtime=300ms", "hop=4ms", "break=" + draw.choice(runs.BROKEN_RULES)]
-        return runs.scenario(draw, draw.choice([2, 3, 3, 4, 5]), False), draw.sample(settings, 2), []
+        settings = ["quorum=active", "quorum=majority", "quorum=none", "max-downtime=300ms", "hop=4ms", "break=" + rng.choice(runs.BROKEN_RULES)]
+        return runs.scenario(rng, rng.choice([2, 3, 3, 4, 5]), False), rng.sample(settings, 2), []
     settings = ["hop=5ms", "hop=20ms", "recover=500ms", "overlap=1s", "max-downtime=400ms"]
-    return runs.scenario(draw, draw.choice([2, 3, 3, 4]), True), draw.sample(settings, 2), ["--", "../fickle", seed]
+    return runs.scenario(rng, rng.choice([2, 3, 3, 4]), True), rng.sample(settings, 2), ["--", "../fickle", seed]
 
 
 def check(run, seed, read):
-    scenario, labels, program = draw_comparison(run.random, seed)
+    scenario, labels, program = random_comparison(run.random, seed)
     count = run.random.choice([1, 1, 2, 3, 4])
     (run.folder / "random.ring").write_text(scenario)
 
@@ -148,9 +148,9 @@ def check(run, seed, read):
     for row in rows:
         option = ["--set", row["group"]] if row["group"].startswith("hop") else ["--" + row["group"]]
         alone = runs.Run(run.name, run.folder)
-        alone.play(scenario, ["--seed", row["seed"], *option, *program])
+        alone.execute(scenario, ["--seed", row["seed"], *option, *program])
         table[row["group"]].append(Trial(alone, row, read))
-        yield from table[row["group"]][-1].complaints()
+        yield from table[row["group"]][-1].errors()
 
-    yield from table_complaints(compare("--report", "report.md", "--report", "report.html").splitlines(), table)
-    yield from report_complaints(run.folder, table)
+    yield from table_errors(compare("--report", "report.md", "--report", "report.html").splitlines(), table)
+    yield from report_errors(run.folder, table)

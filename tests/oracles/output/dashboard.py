@@ -3,10 +3,10 @@ import html
 import re
 
 import runs
-from events import event_complaints
-from metrics import WRITE_LAG_US, Measures, backers, may_commit, number_complaints, surely_commit
-from sentences import TRUE, Sentences, among, are, lasts, nodes_in, number, require
-from cluster import FOR_EVER, offset_us
+from events import event_errors
+from metrics import WRITE_LAG_US, Metrics, supporters, may_commit, metric_errors, must_commit
+from sentences import TRUE, Sentences, among, names_exactly, matches_duration, nodes_in, number, require
+from cluster import FOREVER, offset_us
 
 MOMENTS_PER_RUN = 3
 WRAPPED_COLUMNS = 80  # a line of the log that is this long may go on in the next row
@@ -15,14 +15,14 @@ SIZES = ["200x64", "120x40", "80x24"]
 
 def shown_leaders(now):
     """Of programs, a paused leader is shown only if no other leads."""
-    return now.leaders() if now.world.subject == "built-in" else now.acting() or now.leaders()
+    return now.leaders() if now.cluster.subject == "built-in" else now.acting() or now.leaders()
 
 
 def age_us(now, test):
     """For how long the test has been true."""
     since_us = None
-    for moment in now.world.during(0, now.t_us):
-        since_us = None if not test(moment) else moment.t_us if since_us is None else since_us
+    for snapshot in now.cluster.during(0, now.t_us):
+        since_us = None if not test(snapshot) else snapshot.t_us if since_us is None else since_us
     return None if since_us is None else now.t_us - since_us
 
 
@@ -62,12 +62,12 @@ def lease_left_us(now, name):
 
 
 def violations(now):
-    return now.world.of("violation", until_us=now.t_us)
+    return now.cluster.of("violation", until_us=now.t_us)
 
 
 def is_split(now, names):
-    if now.world.has_clients:
-        return among(names, now.acting()) and Measures(now.world, now.t_us).split_brain()[1] > 0
+    if now.cluster.has_clients:
+        return among(names, now.acting()) and Metrics(now.cluster, now.t_us).split_brain()[1] > 0
     return among(names, may_commit(now)) and len(may_commit(now)) > 1
 
 
@@ -78,37 +78,37 @@ def all_follow(now, leader):
 def is_first_violation(now, title, printed, more):
     found = violations(now)
     first = min(found, key=lambda event: event.get("began_us", event["t_us"]), default=None)
-    return (first and lasts(printed, first.get("began_us", first["t_us"])) and any(title in event["detail"] for event in found) and
+    return (first and matches_duration(printed, first.get("began_us", first["t_us"])) and any(title in event["detail"] for event in found) and
             len({event["property"] for event in found}) == 1 + int(more or 0))
 
 
 def last_write_us(now):
-    events = now.world.of("acknowledged", until_us=now.t_us)
-    if now.world.header.get("outside_client"):
-        events = [event for event in now.world.of("served", until_us=now.t_us) if event["node"] is None and not event.get("lost")]
+    events = now.cluster.of("acknowledged", until_us=now.t_us)
+    if now.cluster.header.get("outside_client"):
+        events = [event for event in now.cluster.of("served", until_us=now.t_us) if event["node"] is None and not event.get("lost")]
     return max((event["until_us"] for event in events), default=0)
 
 
 def writes_have_stopped(now, span=None):
     stopped_us = now.t_us - last_write_us(now)
-    return now.world.has_clients and stopped_us > WRITE_LAG_US and (not span or lasts(span, stopped_us))
+    return now.cluster.has_clients and stopped_us > WRITE_LAG_US and (not span or matches_duration(span, stopped_us))
 
 
 def are_reported(now, settings):
-    return set(re.findall(r"[^\s,]+=[^\s,]*", settings)) <= {event["setting"] for event in now.world.of("setting")}
+    return set(re.findall(r"[^\s,]+=[^\s,]*", settings)) <= {event["setting"] for event in now.cluster.of("setting")}
 
 
 def counts_down(now, timeout_s, setting, left):
     """The timer starts with the last command, which may take a moment to have its effect."""
     timeout_us = round(float(timeout_s) * 1_000_000)
-    starts_us = [event["t_us"] for event in now.world.of("command", "stop", "pause", until_us=now.t_us)]
+    starts_us = [event["t_us"] for event in now.cluster.of("command", "stop", "pause", until_us=now.t_us)]
     lefts_us = [start_us + timeout_us - now.t_us for start_us in starts_us[-2:]]
     return are_reported(now, f"{setting}={timeout_us // 1000}") and any(
-        lasts(left, left_us) if left else 0 < left_us < 1_000_000 for left_us in lefts_us)
+        matches_duration(left, left_us) if left else 0 < left_us < 1_000_000 for left_us in lefts_us)
 
 
 def are_the_writes(now, acknowledged, lost, name=None):
-    return [number(acknowledged), number(lost or "0")] == [now.world.writes(kind, name, now.t_us) for kind in ("acknowledged", "lost")]
+    return [number(acknowledged), number(lost or "0")] == [now.cluster.writes(kind, name, now.t_us) for kind in ("acknowledged", "lost")]
 
 
 def is_quorum(now, needed, members):
@@ -116,11 +116,11 @@ def is_quorum(now, needed, members):
 
 
 def is_starting(now):
-    return now.world.subject == "system" and not now.world.of("ready", until_us=now.t_us)
+    return now.cluster.subject == "system" and not now.cluster.of("ready", until_us=now.t_us)
 
 
 def are_the_primaries(now, names, apart):
-    return now.world.has_many_leaders and are(names, shown_leaders(now)) and bool(apart) == now.apart(now.acting())
+    return now.cluster.has_many_leaders and names_exactly(names, shown_leaders(now)) and bool(apart) == now.apart(now.acting())
 
 
 PRIMARIES = r"<nodes> (?:is the only primary|are primaries)"
@@ -130,49 +130,49 @@ STATUS = Sentences(
     (r"no leader", lambda now: not now.leaders()),
     (r"starting", is_starting),
     (r"★ <node> leads(?: term <term>)?", lambda now, name, term: shown_leaders(now) == {name} and has_term(now, name, term)),
-    (r"★ <nodes> claim to lead", lambda now, names: are(names, shown_leaders(now)) and now.are_rivals(shown_leaders(now))),
+    (r"★ <nodes> claim to lead", lambda now, names: names_exactly(names, shown_leaders(now)) and now.is_leader_conflict(shown_leaders(now))),
     (r"★ <nodes> lead", lambda now, names: are_the_primaries(now, names, False)),
-    (r"voter<s> <nodes>", lambda now, names: are(names, now.voters())),
+    (r"voter<s> <nodes>", lambda now, names: names_exactly(names, now.voters())),
     (r"SPLIT BRAIN: <nodes>", is_split),
     (r"quorum <count> of <count>", is_quorum),
-    (r"no votes needed", lambda now: now.world.header["quorum"] == "none"),
+    (r"no votes needed", lambda now: now.cluster.header["quorum"] == "none"),
     (r"membership is changing", lambda now: now.members != now.running() | now.paused()),
     (r"quorum <count> of <count>, not yet counting <nodes>", lambda now, needed, members, names:
-     is_quorum(now, needed, members) and are(names, now.running() - now.members | now.paused() - now.members)),
+     is_quorum(now, needed, members) and names_exactly(names, now.running() - now.members | now.paused() - now.members)),
     (r"quorum <count> of <count>, still counting <nodes>", lambda now, needed, members, names:
      is_quorum(now, needed, members) and among(names, now.down() & now.members)),
     (r"<count> live", lambda now, count: int(count) == len(now.running() | now.paused())),
     (r"all nodes are down", lambda now: now.down() == set(now.node)),
     (r"safe ✓|no violation(?: yet)?|[a-z, ]+ not checked", lambda now: not violations(now)),
-    (r"at risk", lambda now: now.are_rivals(now.leaders())),
+    (r"at risk", lambda now: now.is_leader_conflict(now.leaders())),
     (r"UNSAFE ✗", lambda now: any(event["property"][0] in "SW" for event in violations(now))),
     (r"FAILED ✗", violations),
     (r"([a-z ]+) violated at <span>(?: \+<count>)?", is_first_violation),
     (r"write outage for <span>", writes_have_stopped),
     (WRITES, are_the_writes),
-    (r"<count> stale read<s>", lambda now, count: number(count) == sum(e["count"] for e in now.world.of("stale", until_us=now.t_us))),
+    (r"<count> stale read<s>", lambda now, count: number(count) == sum(e["count"] for e in now.cluster.of("stale", until_us=now.t_us))),
 )
 
 HEADLINE = Sentences(
-    (r"no leader for <span>", lambda now, span: lasts(span, age_us(now, lambda m: not m.leaders())) or
-     lasts(span, age_us(now, lambda m: not m.acting())) and not now.leaders() or
-     now.world.subject == "system" and not now.leaders()),
+    (r"no leader for <span>", lambda now, span: matches_duration(span, age_us(now, lambda m: not m.leaders())) or
+     matches_duration(span, age_us(now, lambda m: not m.acting())) and not now.leaders() or
+     now.cluster.subject == "system" and not now.leaders()),
     (r"★ <node> leads", lambda now, name: shown_leaders(now) == {name}),
     (r"term <term>", lambda now, term: any(has_term(now, name, term) for name in shown_leaders(now))),
     (r"starting", is_starting),
     (r"WRITE OUTAGE", writes_have_stopped),
-    (r"for <span>", lambda now, span: lasts(span, now.t_us) if is_starting(now) else writes_have_stopped(now, span) or
-     lasts(span, age_us(now, lambda m: shown_leaders(now) <= m.leaders()))),
+    (r"for <span>", lambda now, span: matches_duration(span, now.t_us) if is_starting(now) else writes_have_stopped(now, span) or
+     matches_duration(span, age_us(now, lambda m: shown_leaders(now) <= m.leaders()))),
     (r"SPLIT BRAIN|claim to lead", lambda now: len(now.leaders()) > 1),
     (r"<nodes> (?:both|all) lead", is_split),
-    (r"★ <nodes>(?: lead)?", lambda now, names: are(names, shown_leaders(now))),
-    (r"is the only primary", lambda now: now.world.has_many_leaders and len(shown_leaders(now)) == 1),
-    (r"are (?:primaries|(not all connected))", lambda now, apart: now.world.has_many_leaders and bool(apart) == now.apart(now.acting())),
+    (r"★ <nodes>(?: lead)?", lambda now, names: names_exactly(names, shown_leaders(now))),
+    (r"is the only primary", lambda now: now.cluster.has_many_leaders and len(shown_leaders(now)) == 1),
+    (r"are (?:primaries|(not all connected))", lambda now, apart: now.cluster.has_many_leaders and bool(apart) == now.apart(now.acting())),
     (r"in different terms", lambda now: len({now.node[name].term for name in shown_leaders(now)}) == len(shown_leaders(now))),
-    (r"★ <node> leads for <span> more", lambda now, name, span: lasts(span, lease_left_us(now, name))),
+    (r"★ <node> leads for <span> more", lambda now, name, span: matches_duration(span, lease_left_us(now, name))),
     (r"it reaches <count> of <count> votes", lambda now, *count: counts(now, *count, group(now, min(now.leaders())))),
     (r"and needs <count>", lambda now, count: int(count) == now.quorum()),
-    (r"◆ <nodes> (?:is a candidate|are candidates)", lambda now, names: are(names, candidates(now))),
+    (r"◆ <nodes> (?:is a candidate|are candidates)", lambda now, names: names_exactly(names, candidates(now))),
     (r"in term <term>", lambda now, term: any(has_term(now, name, term) for name in candidates(now))),
     (r"◆ <node> (?:requests votes|announces itself)", lambda now, name: name in candidates(now)),
     (r"<count> of <count> votes, <count> needed", lambda now, some, members, needed: int(needed) == now.quorum() and
@@ -182,7 +182,7 @@ HEADLINE = Sentences(
     (r"no quorum: <count> of <count> votes", lambda now, some, members: int(some) == most_votes(now) < now.quorum() and
      int(members) == len(now.members)),
     (r"the votes for <node> expire", lambda now, name: now.where(lambda node: node.voted_for == name and node.vote_until_us > now.t_us)),
-    (r"(?:in|for another) <span>", lambda now, span: now.where(lambda node: lasts(span, node.vote_until_us - now.t_us))),
+    (r"(?:in|for another) <span>", lambda now, span: now.where(lambda node: matches_duration(span, node.vote_until_us - now.t_us))),
     (r"membership is changing|all nodes are down", lambda now: not now.leaders()),
 )
 
@@ -197,43 +197,43 @@ SENTENCE = Sentences(
     (PRIMARIES + ", but paused", lambda now, names: are_the_primaries(now, names, False) and not now.acting()),
     (PRIMARIES + ", but no write is acknowledged", lambda now, names: are_the_primaries(now, names, False) and writes_have_stopped(now)),
     (PRIMARIES + "; <nodes> (?:is|are) partitioned",
-     lambda now, names, far: are_the_primaries(now, names, False) and are(far, now.running() - group(now, min(now.acting())))),
+     lambda now, names, far: are_the_primaries(now, names, False) and names_exactly(far, now.running() - group(now, min(now.acting())))),
     (r"split brain: primaries that are apart have acknowledged writes",
-     lambda now: now.apart(now.acting()) and Measures(now.world, now.t_us).primaries_split()),
+     lambda now: now.apart(now.acting()) and Metrics(now.cluster, now.t_us).primaries_split()),
     (r"<node> leads alone", lambda now, name: now.running() == now.acting() == {name}),
     (r"<node> says that it leads", lambda now, name: name in now.acting()),
     (r"<node> says that it leads, but acknowledges no writes", lambda now, name: name in now.acting() and writes_have_stopped(now)),
     (r"<nodes> " + DO + r" not follow <node> yet",
-     lambda now, names, leader: leader in now.leaders() and are(names, now.running() - now.followers(leader) - {leader})),
+     lambda now, names, leader: leader in now.leaders() and names_exactly(names, now.running() - now.followers(leader) - {leader})),
     (r"<nodes> " + DO + r" partitioned from <node>(?:: no quorum with <count> of <count> votes|, and will elect .*)?",
-     lambda now, names, leader, some, members: are(names, now.running() - group(now, leader)) and
+     lambda now, names, leader, some, members: names_exactly(names, now.running() - group(now, leader)) and
      (not some or counts(now, some, members, now.running() - group(now, leader)) and int(some) < now.quorum())),
     (r"<nodes> " + DO + r" (down|paused), and <node> leads without (?:it|them)",
-     lambda now, names, how, leader: leader in now.acting() and are(names, now.down() if how == "down" else now.paused())),
-    (r"<nodes> " + DO + r" still joining, so .*", lambda now, names: are(names, (now.running() | now.paused()) - now.members)),
+     lambda now, names, how, leader: leader in now.acting() and names_exactly(names, now.down() if how == "down" else now.paused())),
+    (r"<nodes> " + DO + r" still joining, so .*", lambda now, names: names_exactly(names, (now.running() | now.paused()) - now.members)),
     (r"<node> leads because only live nodes count; .*", lambda now, name: name in now.leaders() and 2 * len(now.down()) >= len(now.node)),
     (r"<node> is paused, but its lease is valid for another <span>",
-     lambda now, name, span: name in now.paused() and lasts(span, lease_left_us(now, name) - 9999, lease_left_us(now, name))),
+     lambda now, name, span: name in now.paused() and matches_duration(span, lease_left_us(now, name) - 9999, lease_left_us(now, name))),
     (r"the wait depends on (.*)", are_reported),
     (r".* waits ([\d.]+) s \((\S+)\): (?:about <span> left|almost over)", counts_down),
     (r"<node> was the leader when it was paused", lambda now, name: name in now.leaders() and now.node[name].cause == "pause"),
     (r"<node> (?:is still the leader, but its disk (?:hangs|(is full)))",
      lambda now, name, full: name in now.leaders() and now.node[name].disk != "works" and bool(full) == (now.node[name].disk == "full")),
     (r"<node> (?:has no quorum, but the others must wait .*|cannot renew its lease.*|leads, but reaches too few nodes to commit)",
-     lambda now, name: name in now.leaders() and min(votes(now, group(now, name)), votes(now, backers(now, name))) < now.quorum()),
+     lambda now, name: name in now.leaders() and min(votes(now, group(now, name)), votes(now, supporters(now, name))) < now.quorum()),
     (r"<node> still claims to lead(?: term <term>)?, but its lease has expired.*",
      lambda now, name, term: name in now.claimants() - now.leaders() and has_term(now, name, term)),
     (r"<node> still claims to lead, but cannot commit with <count> of <count> nodes",
-     lambda now, name, *count: name in now.leaders() - surely_commit(now) and counts(now, *count, backers(now, name))),
-    (r"<nodes> still claim to lead, but reach too few nodes to commit", lambda now, names: among(names, now.leaders() - surely_commit(now))),
+     lambda now, name, *count: name in now.leaders() - must_commit(now) and counts(now, *count, supporters(now, name))),
+    (r"<nodes> still claim to lead, but reach too few nodes to commit", lambda now, names: among(names, now.leaders() - must_commit(now))),
     (r"the old leader <nodes> can still commit: .*", lambda now, names: among(names, may_commit(now))),
-    (r"<nodes> can (?:both|all) commit: (.*)", lambda now, names, why: among(names, may_commit(now)) and {
-        "they hold leases at once": all(now.node[name].lease_until_us != FOR_EVER for name in now.acting()),
+    (r"<nodes> can (?:both|all) commit: (.*)", lambda now, names, reason: among(names, may_commit(now)) and {
+        "they hold leases at once": all(now.node[name].lease_until_us != FOREVER for name in now.acting()),
         "they have no terms": all(now.node[name].term is None for name in now.acting()),
-        "they are in the same term": len({now.node[name].term for name in now.acting()}) == 1}.get(why)),
+        "they are in the same term": len({now.node[name].term for name in now.acting()}) == 1}.get(reason)),
     (r"<nodes> both lead term <term>", lambda now, names, term: all(has_term(now, name, term) and name in now.acting() for name in nodes_in(names))),
     (r"<nodes> (?:both|all) claim to lead(, and cannot reach each other)?",
-     lambda now, names, apart: are(names, shown_leaders(now)) and (not apart or now.cuts)),
+     lambda now, names, apart: names_exactly(names, shown_leaders(now)) and (not apart or now.cuts)),
     (r"split brain: <nodes> (?:both|all) acknowledge writes.*", is_split),
     (r"<nodes> " + DO + r" not heard yet that <node> leads term <term>",
      lambda now, names, leader, term: among(names, now.where(lambda node: (node.term or 0) < int(term))) and has_term(now, leader, term)),
@@ -258,13 +258,13 @@ SENTENCE = Sentences(
     (r"(?:the request \(◉\) of )?<node> (?:will lead when its announcement|is going round the ring).*", lambda now, name: name in candidates(now)),
     (r"the pre-vote \(◇\) of <node> checks .*", lambda now, name: now.node[name].polling),
     (r"electing a leader: .*", lambda now: len(now.where(lambda node: node.polling)) > 1),
-    (r"the leader has resigned and releases .*", lambda now: any(command.word == "resign" for command in now.world.commands)),
+    (r"the leader has resigned and releases .*", lambda now: any(command.word == "resign" for command in now.cluster.commands)),
     (r"no running node can start an election", lambda now: not now.leaders()),
     (r"(?:the votes for <node> must expire before .*|.* cannot vote again until (?:its vote|their votes) for <node> expire.*)",
      lambda now, one, other: now.where(lambda node: node.voted_for == (one or other) and node.vote_until_us > now.t_us)),
     (r"<node> (?:is about to start a pre-vote|starts a pre-vote in .*)", lambda now, name: now.node[name].vote_until_us <= now.t_us or now.node[name].voted_for == name),
     (r"<node> may vote again in <span>",
-     lambda now, name, span: lasts(span, now.node[name].vote_until_us - now.t_us - 9999, now.node[name].vote_until_us - now.t_us)),
+     lambda now, name, span: matches_duration(span, now.node[name].vote_until_us - now.t_us - 9999, now.node[name].vote_until_us - now.t_us)),
 )
 
 
@@ -276,43 +276,43 @@ class Panel:
         return f"in the panel of {self.name} {self.now}"
 
     def age_us(self, test):
-        return age_us(self.now, lambda moment: test(moment.node[self.name]))
+        return age_us(self.now, lambda snapshot: test(snapshot.node[self.name]))
 
     def has_role(self, word):
-        node, is_built_in = self.node, self.now.world.subject == "built-in"
+        node, is_built_in = self.node, self.now.cluster.subject == "built-in"
         if node.status != "up":
             return word == ("paused" if node.status == "paused" else "down")
         if node.role == "leader":
             return word == ("leader" if self.name in self.now.leaders() else "no lease")
         return word == node.word or is_built_in and node.polling and word in ("pre-vote", "pre-candidate")
 
-    def has_heard(self, span):
+    def has_heartbeat(self, span):
         """A heartbeat was sent or has arrived that long ago."""
-        return any(lasts(span, self.now.t_us - event["t_us"])
-                   for event in self.now.world.of("send", "deliver", "vote", "follow", until_us=self.now.t_us)
+        return any(matches_duration(span, self.now.t_us - event["t_us"])
+                   for event in self.now.cluster.of("send", "deliver", "vote", "follow", until_us=self.now.t_us)
                    if self.name in (event.get("node"), event.get("to")))
 
     def is_on_side(self, names, some, members):
         nodes = self.now.side(self.name) & self.now.running() & self.now.voters()
-        return are(names, nodes) and counts(self.now, some, members, nodes)
+        return names_exactly(names, nodes) and counts(self.now, some, members, nodes)
 
     def last(self, field):
         """What its last report of a role said, in whichever life."""
-        return [event[field] for event in self.now.world.of("role", node=self.name, until_us=self.now.t_us)][-1:]
+        return [event[field] for event in self.now.cluster.of("role", node=self.name, until_us=self.now.t_us)][-1:]
 
 
 PANEL = Sentences(
     (r"(?:term |t)<term>", lambda p, term: has_term(p.now, p.name, term)),
-    (r"(?:heartbeat|♥) <span>(?: ago)?", Panel.has_heard),
+    (r"(?:heartbeat|♥) <span>(?: ago)?", Panel.has_heartbeat),
     (r"no heartbeat yet|no ♥(?: yet)?|heartbeat unknown|♥ unknown|♥ \?|r revives it|.*revives it|keys: .*", TRUE),
-    (r"(?:down for|down|✖) <span>", lambda p, span: lasts(span, p.age_us(lambda node: node.status == "down"))),
-    (r"paused for <span>", lambda p, span: lasts(span, p.age_us(lambda node: node.status == "paused")) or
-     lasts(span, p.age_us(lambda node: node.cause == "pause"))),
-    (r"for <span>", lambda p, span: any(lasts(span, p.age_us(lambda node: all(getattr(node, field) == getattr(p.node, field) for field in fields)))
+    (r"(?:down for|down|✖) <span>", lambda p, span: matches_duration(span, p.age_us(lambda node: node.status == "down"))),
+    (r"paused for <span>", lambda p, span: matches_duration(span, p.age_us(lambda node: node.status == "paused")) or
+     matches_duration(span, p.age_us(lambda node: node.cause == "pause"))),
+    (r"for <span>", lambda p, span: any(matches_duration(span, p.age_us(lambda node: all(getattr(node, field) == getattr(p.node, field) for field in fields)))
                                         for fields in (["role", "status"], ["word", "status"], ["follows"]))),
     (r'leads|"I lead!"|"I am the leader!"', lambda p: p.name in p.now.acting()),
-    (r'"I am a primary\."', lambda p: p.name in p.now.acting() and p.now.world.has_many_leaders),
-    (r'(?:"I am )?an? (witness|monitor|arbiter|proxy)(?:\.")?', lambda p, kind: p.name in p.now.world.of_kind(kind)),
+    (r'"I am a primary\."', lambda p: p.name in p.now.acting() and p.now.cluster.has_many_leaders),
+    (r'(?:"I am )?an? (witness|monitor|arbiter|proxy)(?:\.")?', lambda p, kind: p.name in p.now.cluster.of_kind(kind)),
     (r"(?:clock )?([-+]\d\w+)", lambda p, offset: offset_us(offset) == p.now.clock_us(p.name)),
     (r'"(?:Node )?<node> is the leader\."', lambda p, leader: p.now.follows_winner(p.name, leader)),
     (r'follows <node>|"I follow <node>\."', lambda p, *names: p.now.names(p.name) in set(names) - {None}),
@@ -323,27 +323,27 @@ PANEL = Sentences(
     (r'"May I lead\?"|in a pre-vote', lambda p: p.node.polling or p.node.role == "candidate"),
     (r"does not answer", lambda p: p.node.word == "unknown"),
     (r"lease expired", lambda p: p.name in p.now.claimants() - p.now.leaders()),
-    (r"lease[ ━╌╸]*<span>?", lambda p, span: p.name in p.now.leaders() and (not span or lasts(span, lease_left_us(p.now, p.name)))),
+    (r"lease[ ━╌╸]*<span>?", lambda p, span: p.name in p.now.leaders() and (not span or matches_duration(span, lease_left_us(p.now, p.name)))),
     (r"vote: ([A-J–])[ ━╌╸]*<span>?", lambda p, name, span: (p.node.voted_for or "–") == name and p.node.vote_until_us > p.now.t_us and
-     (not span or lasts(span, p.node.vote_until_us - p.now.t_us))),
+     (not span or matches_duration(span, p.node.vote_until_us - p.now.t_us))),
     (r"free to vote", lambda p: p.node.vote_until_us <= p.now.t_us or p.node.voted_for == p.name and p.node.role == "follower"),
     (r"<count> of <count> votes(?: [●○]+)?", lambda p, *count: counts(p.now, *count, votes_for(p.now, p.name))),
     (r"[●○]+|<span>", TRUE),  # the right half of the line above, or of a timer
     (r"joining: no vote yet|still joining", lambda p: p.name not in p.now.members),
-    (r"cannot reach <nodes>", lambda p, names: are(names, {name for name in p.now.node if not p.now.reaches(p.name, name)})),
-    (r"cannot hear <nodes>", lambda p, names: are(names, {name for name in p.now.node if not p.now.reaches(name, p.name)})),
+    (r"cannot reach <nodes>", lambda p, names: names_exactly(names, {name for name in p.now.node if not p.now.reaches(p.name, name)})),
+    (r"cannot hear <nodes>", lambda p, names: names_exactly(names, {name for name in p.now.node if not p.now.reaches(name, p.name)})),
     (r"<nodes> (?:· )?<count>(?: of |/)<count>(?: votes| nodes)?", Panel.is_on_side),
     (r"its (manager|server) (is down|hangs)", lambda p, which, how: p.now.component(p.name, which) == how),
     (r"unplugged", lambda p: p.name in p.now.unplugged()),
     (r"port (\d+) blocked", lambda p, port: [words.split()[:2] for name, words in p.now.rules() if name == p.name] == [["port", port]]),
     (r"packets blocked", lambda p: p.name in dict(p.now.rules())),
     (r"its disk (?:is )?(hangs|full)", lambda p, how: p.node.disk == how),
-    (r"stored (.*)", lambda p, value: [event["value"] for event in p.now.world.of("store", node=p.name, until_us=p.now.t_us)][-1:] == [value]),
+    (r"stored (.*)", lambda p, value: [event["value"] for event in p.now.cluster.of("store", node=p.name, until_us=p.now.t_us)][-1:] == [value]),
     (r"was (\w+)", lambda p, role: p.last("role") == [role]),
 )
 
 
-def take_panels(rows):
+def extract_panels(rows):
     """Yields the name, the role and the texts of each panel, and wipes it from the rows."""
     for top, row in enumerate(rows):
         for head in re.finditer(r"╭[▸ ]\d ([A-J]) (?:(?:witness|monitor|arbiter|proxy) )?(?:\S )?([a-z -]*[a-z])\b ?([^╮╭]*)╮", "".join(row)):
@@ -363,13 +363,13 @@ def take_panels(rows):
 def is_quoted(now, text):
     """Is it a program's own reason, or a part of its error?"""
     return any(text in str(event.get("why", "")) + event.get("detail", "")
-               for event in now.world.of("role", "follow", "lease", "error", until_us=now.t_us))
+               for event in now.cluster.of("role", "follow", "lease", "error", until_us=now.t_us))
 
 
-def headline_complaints(rows, now):
+def headline_errors(rows, now):
     """The headline is the first block of centred lines.  The story below it has a check of its own."""
     has_begun = False
-    labels = "|".join(map(re.escape, [*now.world.verdict["messages"], "•"]))  # of messages that pass by
+    labels = "|".join(map(re.escape, [*now.cluster.verdict["messages"], "•"]))  # of messages that pass by
     for row in rows:
         middle = len(row) / 2
         texts = [found[0] for found in re.finditer(r"[^ │─╭╮╰╯]+(?: [^ │─╭╮╰╯]+)*", row)
@@ -379,50 +379,50 @@ def headline_complaints(rows, now):
             return
         has_begun = has_begun or bool(texts) and bool(re.search("[a-zA-Z]{2} [a-zA-Z]{2}|★|starting", texts[0]))
         if has_begun:
-            yield from HEADLINE.complaints(texts[0], now, "headline ")
+            yield from HEADLINE.errors(texts[0], now, "headline ")
     yield from require(has_begun, "a headline", "\n".join(rows))
 
 
-def log_complaints(screen, world):
+def log_errors(screen, cluster):
     """The page of events."""
     lines = re.findall(r"^\W*(\d+\.\d{3}) +\S (.*?)(?:  .*| ?│)?$", screen, flags=re.M)
     yield from require(lines, "a log", screen)
     for printed, text in lines:
         if len(text) < WRAPPED_COLUMNS:
-            yield from event_complaints(world, printed, text)
+            yield from event_errors(cluster, printed, text)
 
 
-def screen_complaints(screen, columns, now):
+def screen_errors(screen, columns, now):
     _, status, *body, _, sentence, _ = screen.splitlines()
     for item in re.split(r" · |  +", status.strip().removeprefix("‖ REPLAY · ")):
-        yield from STATUS.complaints(item, now, "status ")
+        yield from STATUS.errors(item, now, "status ")
     sentence = sentence.strip().removesuffix("; y explains why")
     if "…" not in sentence and not is_quoted(now, sentence):
-        yield from SENTENCE.complaints(sentence, now)
+        yield from SENTENCE.errors(sentence, now)
 
     rows = [list(row.ljust(columns)) for row in body]
-    panels = list(take_panels(rows))
-    yield from require(sorted(name for name, *_ in panels) == now.world.names, "a panel for each node", screen)
+    panels = list(extract_panels(rows))
+    yield from require(sorted(name for name, *_ in panels) == now.cluster.names, "a panel for each node", screen)
     for name, role, texts in panels:
         panel = Panel(now, name)
         yield from require(panel.has_role(role), role, panel)
         for text in texts:
             if "…" not in text and not is_quoted(now, text):
-                yield from PANEL.complaints(text, panel)
+                yield from PANEL.errors(text, panel)
 
     for row in map("".join, rows):
         bar = re.fullmatch(r" ([A-J]) [·━✗ ]* (\d[\d,]*) acknowledged(?:, ([\d,]+) (?:lost|LOST))? *", row)
         if row[3:].startswith("no client "):
-            yield from require(row[1] not in now.world.with_client(), row.strip())
+            yield from require(row[1] not in now.cluster.with_client(), row.strip())
         elif bar:
             yield from require(are_the_writes(now, bar[2], bar[3], bar[1]), row.strip())
         elif re.match(r" (longest |no )?(failover|new leader)", row):
             if " down " not in row:
-                yield from number_complaints(row.strip(), Measures(now.world, now.t_us))
-    yield from headline_complaints(["".join(row) for row in rows], now)
+                yield from metric_errors(row.strip(), Metrics(now.cluster, now.t_us))
+    yield from headline_errors(["".join(row) for row in rows], now)
 
 
-def format_complaints(run, t_us):
+def format_errors(run, t_us):
     """A screen has the same words in ANSI and SVG as in text."""
     form = run.random.choice(["ans", "svg"])
     text, other = runs.screen(run, t_us), runs.screen(run, t_us, name=f"screen.{form}")
@@ -431,17 +431,17 @@ def format_complaints(run, t_us):
     yield from require(letters[0] == letters[1], f"the screen as {form}", letters)
 
 
-def check(run, world):
+def check(run, cluster):
     """Half of the moments are just after a change, since most of a run is calm."""
-    changes_us = [event["t_us"] for event in world.of("command", "role", "violation")] or [0]
+    changes_us = [event["t_us"] for event in cluster.of("command", "role", "violation")] or [0]
     for _ in range(MOMENTS_PER_RUN * (1 if run.words else 3)):
-        t_us = run.random.choice([run.random.randint(0, world.end_us),
+        t_us = run.random.choice([run.random.randint(0, cluster.end_us),
                                   run.random.choice(changes_us) + run.random.choice([0, 2500, 60_000, 350_000])])
-        now = world.at(max(1, min(t_us, world.end_us)))
-        size = run.random.choice(SIZES[:2 + (len(world.names) <= 5)])
+        now = cluster.at(max(1, min(t_us, cluster.end_us)))
+        size = run.random.choice(SIZES[:2 + (len(cluster.names) <= 5)])
         screen = runs.screen(run, now.t_us, size)
-        yield from (f"{size}: {text}" for text in screen_complaints(screen, int(size.split("x")[0]), now))
+        yield from (f"{size}: {text}" for text in screen_errors(screen, int(size.split("x")[0]), now))
 
     keys = [run.trace, "--at", f"{now.t_us}us", "--no-terminal", "--size", "250x60", "--keys", "-"]
-    yield from log_complaints(runs.ringleader(*keys, stdin="key e\nscreen -\nquit\n").stdout, world)
-    yield from format_complaints(run, now.t_us)
+    yield from log_errors(runs.ringleader(*keys, stdin="key e\nscreen -\nquit\n").stdout, cluster)
+    yield from format_errors(run, now.t_us)

@@ -1,42 +1,42 @@
 """The failovers of a run, by the definition in include/core/trace/failovers.h."""
 from collections import namedtuple
 
-from cluster import FOR_EVER
+from cluster import FOREVER
 
 Failover = namedtuple("Failover", "is_by_fault length_us")
 
 
-def linked(moment, name):
+def linked(snapshot, name):
     """The node, and those with which its link works both ways, whether they run or not."""
-    return frozenset(other for other in moment.node if moment.reaches(name, other) and moment.reaches(other, name))
+    return frozenset(other for other in snapshot.node if snapshot.reaches(name, other) and snapshot.reaches(other, name))
 
 
-def has_majority(moment, name):
-    reached = moment.side(name) if moment.world.subject == "built-in" else linked(moment, name)
-    return 2 * len(reached & moment.voters()) > len(moment.voters())
+def has_majority(snapshot, name):
+    reached = snapshot.side(name) if snapshot.cluster.subject == "built-in" else linked(snapshot, name)
+    return 2 * len(reached & snapshot.voters()) > len(snapshot.voters())
 
 
-def is_behind_firewall(moment, name):
-    passing = {other for other in moment.voters() if not moment.has_rule_between(name, other)}
-    return 2 * len(passing) <= len(moment.voters()) or moment.has_rule_between(name, "outside")
+def is_behind_firewall(snapshot, name):
+    passing = {other for other in snapshot.voters() if not snapshot.has_rule_between(name, other)}
+    return 2 * len(passing) <= len(snapshot.voters()) or snapshot.has_rule_between(name, "outside")
 
 
-class Reign:
+class Leadership:
     """What has happened to a leader since it took over."""
 
-    def __init__(self, moment, name, is_left_over):
-        self.name, self.grace_us = name, moment.world.header["timers_us"]["vote_timeout"]
-        self.unlinked = frozenset() if is_left_over else frozenset(moment.node) - linked(moment, name)
+    def __init__(self, snapshot, name, is_left_over):
+        self.name, self.grace_us = name, snapshot.cluster.header["timers_us"]["vote_timeout"]
+        self.unlinked = frozenset() if is_left_over else frozenset(snapshot.node) - linked(snapshot, name)
         self.cut_us = {}  # the links that it has lost since, and when
         self.lost_us = None
         self.fault = None  # (from_us, until_us) of the last one that struck it
         self.is_leaving = False
         self.is_only_blocked = False  # firewall rules are all that has struck it
         self.faulted_us = None  # the last fault of any kind
-        self.follow(moment, None)
+        self.follow(snapshot, None)
 
-    def is_struck(self):
-        return self.fault is not None and self.fault[1] == FOR_EVER
+    def is_affected(self):
+        return self.fault is not None and self.fault[1] == FOREVER
 
     def follow_links(self, now):
         missing = frozenset(now.node) - linked(now, self.name)
@@ -52,14 +52,14 @@ class Reign:
         if command and command.word not in ("note", "read"):
             self.faulted_us = now.t_us
         self.is_leaving = (self.is_leaving or asked == "shutdown") and node.status != "down"
-        lasts = (node.status != "up" and node.cause != "fence" or node.disk in ("hangs", "full") or self.is_leaving or
+        matches_duration = (node.status != "up" and node.cause != "fence" or node.disk in ("hangs", "full") or self.is_leaving or
                  bool(self.cut_us) and not has_majority(now, self.name))
         is_blocked = self.name in now.voters() and bool(now.rules()) and is_behind_firewall(now, self.name)
 
-        is_new = not self.is_struck() or self.is_only_blocked and lasts
-        if (lasts or is_shaken or is_blocked) and is_new and (leads or self.lost_us is None):
-            self.fault, self.is_only_blocked = (now.t_us, FOR_EVER), not lasts and not is_shaken
-        if self.is_struck() and not lasts and not is_blocked:
+        is_new = not self.is_affected() or self.is_only_blocked and matches_duration
+        if (matches_duration or is_shaken or is_blocked) and is_new and (leads or self.lost_us is None):
+            self.fault, self.is_only_blocked = (now.t_us, FOREVER), not matches_duration and not is_shaken
+        if self.is_affected() and not matches_duration and not is_blocked:
             self.fault = (self.fault[0], now.t_us)
         self.lost_us = None if leads else now.t_us if self.lost_us is None else self.lost_us
 
@@ -67,15 +67,15 @@ class Reign:
         if self.lost_us is not None:
             return False
         if elected == self.name:
-            return self.is_struck()
-        return not self.is_struck() and has_majority(now, self.name) and not has_majority(now, elected)
+            return self.is_affected()
+        return not self.is_affected() and has_majority(now, self.name) and not has_majority(now, elected)
 
     def failover_to(self, now, successor):
         """None for a second leader beside one to which nothing has happened."""
         lost_us = now.t_us if self.lost_us is None else self.lost_us
         if self.fault and lost_us <= self.fault[1] + self.grace_us:
             found = Failover(True, now.t_us - self.fault[0])
-        elif (successor not in self.cut_us and now.world.subject != "built-in" and
+        elif (successor not in self.cut_us and now.cluster.subject != "built-in" and
               any(cut_us == self.faulted_us <= lost_us and has_majority(now, other) for other, cut_us in self.cut_us.items())):
             found = Failover(True, now.t_us - self.faulted_us)
         else:
@@ -83,24 +83,24 @@ class Reign:
         return found if found.length_us > 0 or self.lost_us is not None else None
 
 
-def failovers(moments, can_commit):
+def failovers(snapshots, can_commit):
     """All of them, in order.  can_commit(moment) gives the leaders that serve."""
-    if moments and moments[0].world.has_many_leaders:
+    if snapshots and snapshots[0].cluster.has_many_leaders:
         return []
 
-    found, reign = [], None
-    commands = {command.seq: command for command in moments[0].world.commands} if moments else {}
-    for before, now in zip(moments[:1] + moments, moments):
-        if reign:
-            reign.follow(now, commands.get(now.seq) if now.seq != before.seq else None)
+    found, leadership = [], None
+    commands = {command.seq: command for command in snapshots[0].cluster.commands} if snapshots else {}
+    for before, now in zip(snapshots[:1] + snapshots, snapshots):
+        if leadership:
+            leadership.follow(now, commands.get(now.seq) if now.seq != before.seq else None)
 
         elected = [name for name in now.acting() - before.acting() if before.node[name].status == "up"]
-        left_over = sorted(can_commit(now)) if reign is None or reign.lost_us is not None else []
+        left_over = sorted(can_commit(now)) if leadership is None or leadership.lost_us is not None else []
         successor = next(iter(elected + left_over), None)
-        if successor is None or reign and reign.survives(now, successor):
+        if successor is None or leadership and leadership.survives(now, successor):
             continue
 
-        if reign and successor != reign.name and (elected or reign.lost_us < now.t_us):
-            found += filter(None, [reign.failover_to(now, successor)])
-        reign = Reign(now, successor, is_left_over=not elected)
+        if leadership and successor != leadership.name and (elected or leadership.lost_us < now.t_us):
+            found += filter(None, [leadership.failover_to(now, successor)])
+        leadership = Leadership(now, successor, is_left_over=not elected)
     return found

@@ -2,19 +2,19 @@
 import re
 
 import runs
-from events import event_complaints, is_expectation, violation_complaints
+from events import event_errors, is_expectation, violation_errors
 from sentences import Sentences
 
 
-def gives_up(said, name):
-    return said.is_a("role", name) and said.before.node[name].role == "candidate" != said.now.node[name].role
+def gives_up(reported, name):
+    return reported.is_a("role", name) and reported.before.node[name].role == "candidate" != reported.now.node[name].role
 
 
 QUOTES = Sentences(
     (r'Node <node>: "I am (?:the leader!|(a primary)\.)"',
-     lambda s, name, many: s.is_a("lease", name) and name in s.now.claimants() and bool(many) == s.world.has_many_leaders),
+     lambda s, name, many: s.is_a("lease", name) and name in s.now.claimants() and bool(many) == s.cluster.has_many_leaders),
     (r'Node <node>: "I am no longer (?:the leader|(a primary))[:.].*"', lambda s, name, many: s.is_a("role", name) and
-     name in s.before.claimants() - s.now.claimants() and bool(many) == s.world.has_many_leaders),
+     name in s.before.claimants() - s.now.claimants() and bool(many) == s.cluster.has_many_leaders),
     (r'Node <node>: "I give up[:.].*"', gives_up),
     (r'Node <node>: "Node <node> is the leader\."', lambda s, name, leader: name in s.now.running() and s.now.follows_winner(name, leader)),
     (r'Node <node>: "I (?:vote for|follow) <node>\."', lambda s, name, leader: s.is_a("follow", name, leader=leader)),
@@ -29,7 +29,7 @@ QUOTES = Sentences(
 )
 
 
-def order_complaints(lines):
+def order_errors(lines):
     """A node is called the leader only after it has said so itself."""
     winners = set()
     for printed, text in lines:
@@ -39,16 +39,16 @@ def order_complaints(lines):
             yield f"false: `{printed} s  {text}` comes before {named[1]} says so"
 
 
-def check(run, world):
-    yield from violation_complaints(world)
+def check(run, cluster):
+    yield from violation_errors(cluster)
 
     output = run.output or runs.ringleader("explain", "-vv", run.trace).stdout
     told = re.split(r"^(?:PASS|FAIL|OPEN|CUT|ERROR) ", output, flags=re.M)[0]
     lines = re.findall(r"^ *(\d+\.\d{3}) s  (?:--- )?(.*)", told, flags=re.M)
     for printed, text in lines:
         is_quote = text.startswith(("Node ", "ok ", "FAILED "))
-        yield from event_complaints(world, printed, text, *[QUOTES] * is_quote)
+        yield from event_errors(cluster, printed, text, *[QUOTES] * is_quote)
 
-    yield from order_complaints(lines)
-    if sum(text.startswith("VIOLATION") for _, text in lines) != len(world.violations):
+    yield from order_errors(lines)
+    if sum(text.startswith("VIOLATION") for _, text in lines) != len(cluster.violations):
         yield "false: not every violation is told"

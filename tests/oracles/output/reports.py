@@ -4,9 +4,9 @@ import re
 
 import runs
 import incident
-from events import event_complaints
-from metrics import NUMBERS, Measures, may_commit, surely_commit
-from sentences import TRUE, Sentences, is_at, lasts, nodes_in, require, span_range
+from events import event_errors
+from metrics import METRICS, Metrics, may_commit, must_commit
+from sentences import TRUE, Sentences, is_at, matches_duration, nodes_in, require, span_range
 from verdict import OF_CLIENTS, REASONS, has_failed, writes_are_lost
 from cluster import window
 
@@ -14,22 +14,22 @@ WRITES_PER_CLIENT = 10  # a second
 
 
 def runs_as(role):
-    return lambda moment, name: moment.node[name].status == "up" and moment.node[name].role == role
+    return lambda snapshot, name: snapshot.node[name].status == "up" and snapshot.node[name].role == role
 
 
 def has_word(word):
-    return lambda moment, name: moment.node[name].word == word
+    return lambda snapshot, name: snapshot.node[name].word == word
 
 
-def is_cut_cleanly(moment):
-    return bool(moment.cuts) and all((other in moment.side(name)) == moment.reaches(name, other)
-                                     for name in moment.node for other in moment.node)
+def is_cut_cleanly(snapshot):
+    return bool(snapshot.cuts) and all((other in snapshot.side(name)) == snapshot.reaches(name, other)
+                                     for name in snapshot.node for other in snapshot.node)
 
 
 # The words of the legend, the character in Markdown, and when it is true of a lane.
 LANE_STATES = [
     ("leader", "█", lambda m, name: name in may_commit(m)),
-    ("claims to lead, but cannot act", "▒", lambda m, name: name in m.claimants() - surely_commit(m)),
+    ("claims to lead, but cannot act", "▒", lambda m, name: name in m.claimants() - must_commit(m)),
     ("candidate", "c", runs_as("candidate")),
     ("pre-candidate", "p", lambda m, name: m.node[name].polling),
     ("follower", "─", runs_as("follower")),
@@ -41,46 +41,46 @@ LANE_STATES = [
     ("partition", "/", lambda m, _: is_cut_cleanly(m) and not m.held),
     ("some links are cut", "\\", lambda m, _: m.cuts and not is_cut_cleanly(m) and not m.held),
     ("some links are held", "‖", lambda m, _: m.held),
-    ("downtime", "░", lambda m, _: m.world.has_clients or not surely_commit(m)),
-    ("split brain", "#", lambda m, _: m.world.has_clients or len(may_commit(m)) > 1),
+    ("downtime", "░", lambda m, _: m.cluster.has_clients or not must_commit(m)),
+    ("split brain", "#", lambda m, _: m.cluster.has_clients or len(may_commit(m)) > 1),
 ]
 BY_WORDS = {words: test for words, _, test in LANE_STATES}
 BY_GLYPH = {glyph: test for _, glyph, test in LANE_STATES}
 
 
-def band_complaints(title, measures):
+def band_errors(title, metrics):
     """The title of a band in HTML.  It must be true from its beginning to its end."""
     name, words, term, sides, begin, end = re.fullmatch(
         r"(?:(\w): )?(.*?)(?:, term (\d+))?(?:: ([A-J |]+))?, from ([\d.]+) s to ([\d.]+) s", title).groups()
     from_us, until_us = window(begin)[1] + 1, window(end)[0] - 1
-    moments = {moment.t_us: moment for moment in measures.world.during(from_us, until_us)}.values() if from_us < until_us else []
-    yield from require(all(BY_WORDS[words](moment, name) and term in (None, str(name and moment.node[name].lease_term)) and
-                           (not sides or set(map(nodes_in, sides.split("|"))) == moment.sides()) for moment in moments), title)
-    if words == "downtime" and measures.world.has_clients:
-        yield from require(any(is_at(begin, from_us) for from_us, _ in measures.write_outages()), title)
+    snapshots = {snapshot.t_us: snapshot for snapshot in metrics.cluster.during(from_us, until_us)}.values() if from_us < until_us else []
+    yield from require(all(BY_WORDS[words](snapshot, name) and term in (None, str(name and snapshot.node[name].lease_term)) and
+                           (not sides or set(map(nodes_in, sides.split("|"))) == snapshot.sides()) for snapshot in snapshots), title)
+    if words == "downtime" and metrics.cluster.has_clients:
+        yield from require(any(is_at(begin, from_us) for from_us, _ in metrics.write_outages()), title)
 
 
-def sketch_complaints(sketch, from_us, until_us, world):
+def ascii_timeline_errors(sketch, from_us, until_us, cluster):
     """A timeline in Markdown.  Each character must be true at some moment of its time, or of its neighbours'."""
     columns = len(re.search(r"^ {14}([─┬]+)$", sketch, flags=re.M)[1])
     width_us = (until_us - from_us) / columns
     for name, cells in re.findall(r"^[ -] +([A-J]|network|downtime|split brain) (.*)", sketch, flags=re.M):
-        for stretch in re.finditer(r"(\S)\1*", cells):
-            for column in {stretch.start(), sum(stretch.span()) // 2, stretch.end() - 1}:
-                moments = world.during(max(int(from_us + (column - 1) * width_us) - 1000, 0), int(from_us + (column + 2) * width_us) + 1000)
-                yield from require(any(BY_GLYPH[stretch[1]](moment, name) for moment in moments), f"{stretch[1]} in column {column} of {name}", sketch)
+        for interval in re.finditer(r"(\S)\1*", cells):
+            for column in {interval.start(), sum(interval.span()) // 2, interval.end() - 1}:
+                snapshots = cluster.during(max(int(from_us + (column - 1) * width_us) - 1000, 0), int(from_us + (column + 2) * width_us) + 1000)
+                yield from require(any(BY_GLYPH[interval[1]](snapshot, name) for snapshot in snapshots), f"{interval[1]} in column {column} of {name}", sketch)
 
     for printed, label in re.findall(r"^[ -] \w +(\d+\.\d{3}) s  (.*)", sketch, flags=re.M):
         violated = re.fullmatch(r"([a-z ]+) violated", label)
         if violated:
-            yield from require(any(event["detail"].startswith(violated[1] + ":") for event in world.events_at(printed, "violation")), label)
+            yield from require(any(event["detail"].startswith(violated[1] + ":") for event in cluster.events_at(printed, "violation")), label)
         elif label == "expectation not met":
-            yield from require(any(not event["met"] for event in world.events_at(printed, "expect")), label)
+            yield from require(any(not event["met"] for event in cluster.events_at(printed, "expect")), label)
         else:
-            yield from event_complaints(world, printed, label)
+            yield from event_errors(cluster, printed, label)
 
     for rate in re.findall(r"up to (\d+) acknowledged writes a second", sketch):
-        clients = len(world.with_client()) + bool(world.header.get("outside_client"))
+        clients = len(cluster.with_client()) + bool(cluster.header.get("outside_client"))
         yield from require(int(rate) <= WRITES_PER_CLIENT * clients, f"up to {rate} writes a second")
 
 
@@ -89,48 +89,48 @@ EFFECTS = {"stopped at once": "stop", "lost power": "stop", "started again": "st
 EFFECT_EVENTS = {"kill": "stop", "revive": "start", "pause": "pause", "resume": "resume"}
 
 
-def effect_complaints(printed, text, effect, world):
+def effect_errors(printed, text, effect, cluster):
     """What a command did."""
     first_us, last_us = window(printed)
     word, _, names = text.partition(" ")
-    is_later = "before-write" in text or "mid-answer" in text or world.subject == "system"
+    is_later = "before-write" in text or "mid-answer" in text or cluster.subject == "system"
     told = re.match(rf"([A-J]\b.*?) ({'|'.join(EFFECTS)})", effect)
     for name in nodes_in(told[1]) if told else ():
-        found = world.of(EFFECTS[told[2]], node=name, from_us=first_us, until_us=world.end_us if is_later else last_us)
+        found = cluster.of(EFFECTS[told[2]], node=name, from_us=first_us, until_us=cluster.end_us if is_later else last_us)
         yield from require(found, effect, printed)
     if effect == "This had no effect." and word in EFFECT_EVENTS:
-        alike = [event for event in world.events_at(printed, "command") if event["text"].startswith(word)]
-        found = [event for event in world.events_at(printed, EFFECT_EVENTS[word]) if event["node"] in nodes_in(names) and
+        alike = [event for event in cluster.events_at(printed, "command") if event["text"].startswith(word)]
+        found = [event for event in cluster.events_at(printed, EFFECT_EVENTS[word]) if event["node"] in nodes_in(names) and
                  event["seq"] > alike[0]["seq"]]
         yield from require(len(alike) > 1 or not found, effect, printed)
     for name in nodes_in(effect.partition("manager or server of ")[2]):
-        before = world.before(next(event["seq"] for event in world.events_at(printed, "command") if event["text"].startswith(word)))
+        before = cluster.before(next(event["seq"] for event in cluster.events_at(printed, "command") if event["text"].startswith(word)))
         yield from require(before.component(name, "manager") or before.component(name, "server"), effect, printed)
     if "kept running" in effect:
-        yield from require(world.ever(printed, lambda moment: nodes_in(names) <= moment.running()), effect, printed)
+        yield from require(cluster.ever(printed, lambda snapshot: nodes_in(names) <= snapshot.running()), effect, printed)
     for name in re.findall(r"([A-J]) \(the leader\)", effect):
-        yield from require(world.ever(printed, lambda moment: name in moment.leaders()), effect, printed)
+        yield from require(cluster.ever(printed, lambda snapshot: name in snapshot.leaders()), effect, printed)
     for amount in re.findall(r"^(?:disk .* slow|delay) ([1-9]\d*)ms(?!.*not met)", text):
         yield from require(re.search(rf"\b{amount}(\.0)? ms (longer|for each sync to disk)\.", effect), effect, text)
 
 
-def number_cell_complaints(title, value, measures):
+def metric_cell_errors(title, value, metrics):
     name = title.lower().removesuffix(" time")
     if name == "lost writes" and " of " in value:
-        yield from require(writes_are_lost(measures, *value.split(" of ")), f"{title}: {value}")
+        yield from require(writes_are_lost(metrics, *value.split(" of ")), f"{title}: {value}")
     elif name == "split brain" and value == "0 s":
-        yield from require(measures.split_brain()[0] == 0 and len(measures.claimants()) > 1, f"{title}: {value}")
+        yield from require(metrics.split_brain()[0] == 0 and len(metrics.claimants()) > 1, f"{title}: {value}")
     else:
         text = value if value.startswith("no ") else value.replace("none", f"no {name}") if "none" in value else f"{name} {value}"
-        yield from NUMBERS.complaints(text, measures)
+        yield from METRICS.errors(text, metrics)
 
 
 PARAGRAPHS = Sentences(
     (r"Two (nodes|sides) claimed to lead for <span>\. .*",
-     lambda m, who, span: lasts(span, m.claimed_us()) and (who == "sides") == m.world.has_many_leaders),
-    (r"Each node was asked .* late\.", lambda m: m.world.subject == "system"),
-    (r"Each node was asked .* failover .*longer than the downtime\.", lambda m: m.said.get("Failover time", 0) >= m.said.get("Downtime", 0) > 0),
-    (r"This test ran <count> nodes .*", lambda m, count: int(count) == len(m.world.names)),
+     lambda m, who, span: matches_duration(span, m.claimed_us()) and (who == "sides") == m.cluster.has_many_leaders),
+    (r"Each node was asked .* late\.", lambda m: m.cluster.subject == "system"),
+    (r"Each node was asked .* failover .*longer than the downtime\.", lambda m: m.reported.get("Failover time", 0) >= m.reported.get("Downtime", 0) > 0),
+    (r"This test ran <count> nodes .*", lambda m, count: int(count) == len(m.cluster.names)),
     *OF_CLIENTS,
 )
 
@@ -145,52 +145,52 @@ def with_headings(text):
     return text.replace("| Time | Command", "# What was done\n| Time | Command").replace("| Time | What", "# Story\n| Time | What")
 
 
-def line_complaints(text, measures):
-    world, section = measures.world, ""
-    measures.said = {}
+def line_errors(text, metrics):
+    cluster, section = metrics.cluster, ""
+    metrics.reported = {}
     for line in plain_text(text).splitlines():
         cells = [cell.strip().replace("\\|", "|") for cell in re.split(r"(?<!\\)\|", line)[1:-1]]
         verdict = re.fullmatch(r"> \S+ (PASS|FAIL|OPEN) (.*)", line)
         if line.startswith("#"):
             section = line.lstrip("# ")
         elif verdict:
-            yield from require((verdict[1] == "FAIL") == has_failed(world), verdict[1])
-            yield from REASONS.complaints(verdict[2], measures)
+            yield from require((verdict[1] == "FAIL") == has_failed(cluster), verdict[1])
+            yield from REASONS.errors(verdict[2], metrics)
         elif cells and cells[0] in ("Failover time", "Downtime", "Split brain", "Lost writes"):
-            yield from number_cell_complaints(*cells[:2], measures)
+            yield from metric_cell_errors(*cells[:2], metrics)
             if re.fullmatch(r"[\d.]+ m?s", cells[1]):
-                measures.said[cells[0]] = span_range(cells[1])[0]
+                metrics.reported[cells[0]] = span_range(cells[1])[0]
         elif section == "What was done" and cells and cells[0].endswith(" s"):
-            yield from event_complaints(world, cells[0][:-2], cells[1])
-            yield from effect_complaints(cells[0][:-2], cells[1], "".join(cells[2:]), world)
+            yield from event_errors(cluster, cells[0][:-2], cells[1])
+            yield from effect_errors(cells[0][:-2], cells[1], "".join(cells[2:]), cluster)
         elif section == "Story" and cells and cells[0].endswith(" s"):
-            yield from filter(None, [incident.fault_of(world, cells[1].partition(" (the resource is")[0], *window(cells[0][:-2]))])
-        elif PARAGRAPHS.verdict(line, measures) is not None:
-            yield from PARAGRAPHS.complaints(line, measures)
+            yield from filter(None, [incident.sentence_error(cluster, cells[1].partition(" (the resource is")[0], *window(cells[0][:-2]))])
+        elif PARAGRAPHS.verdict(line, metrics) is not None:
+            yield from PARAGRAPHS.errors(line, metrics)
 
 
-def markdown_complaints(text, measures, until_us=None):
+def markdown_errors(text, metrics, until_us=None):
     """The timeline reaches to until_us, or else to the end of the run."""
-    yield from line_complaints(text, measures)
-    if measures.claimed_us() > 0 and measures.split_brain()[1] == 0:
+    yield from line_errors(text, metrics)
+    if metrics.claimed_us() > 0 and metrics.split_brain()[1] == 0:
         yield from require("claimed to lead" in plain_text(text).split("### Timeline")[0], "no split brain, and no word of two leaders")
-    yield from timeline_complaints(text, measures.world, until_us or measures.now_us)
+    yield from timeline_errors(text, metrics.cluster, until_us or metrics.now_us)
 
 
-def timeline_complaints(text, world, until_us):
+def timeline_errors(text, cluster, until_us):
     for begin, end, sketch in re.findall(r"(?:Close-up: ([\d.]+) s to ([\d.]+) s\n\n)?```diff\n(.*?)```", text, flags=re.S):
         span_us = (window(begin)[0], window(end)[0]) if begin else (0, until_us * 1.01)
-        yield from sketch_complaints(sketch, *span_us, world)
+        yield from ascii_timeline_errors(sketch, *span_us, cluster)
 
 
-def html_complaints(text, markdown, measures):
+def html_errors(text, markdown, metrics):
     for title in set(re.findall(r"<title>([^<]*, from [^<]*)</title>", text)):
-        yield from band_complaints(html.unescape(title), measures)
+        yield from band_errors(html.unescape(title), metrics)
 
-    yield from row_complaints(text, markdown, r"(?:\d|[A-Z]\w+ ?\w* \| \*\*)")
+    yield from row_errors(text, markdown, r"(?:\d|[A-Z]\w+ ?\w* \| \*\*)")
 
 
-def row_complaints(text, markdown, beginning=""):
+def row_errors(text, markdown, beginning=""):
     """Both formats are made of one document, so the words of the rows that begin so must be in both."""
     words = re.sub(r"\W", "", html.unescape(re.sub(r"<[^>]*>", "", text)))
     for row in re.findall(rf"^\| {beginning}.*", markdown, flags=re.M):
@@ -198,15 +198,15 @@ def row_complaints(text, markdown, beginning=""):
             yield from require(re.sub(r"\W", "", html.unescape(cell)) in words, cell, "is not in the HTML")
 
 
-def check(run, world):
+def check(run, cluster):
     options = ["--report", "report.md", "--report", "report.html"]
     if run.words and run.random.random() < 0.7:
-        run.again("-q", *options)
-        measures = Measures(world, run.result["t_us"])
+        run.rerun("-q", *options)
+        metrics = Metrics(cluster, run.result["t_us"])
     else:
         runs.ringleader("explain", run.trace, *options, cwd=run.folder)
-        measures = Measures(world, world.length_us)
+        metrics = Metrics(cluster, cluster.length_us)
 
     markdown = (run.folder / "report.md").read_text("utf-8")
-    yield from markdown_complaints(markdown, measures)
-    yield from html_complaints((run.folder / "report.html").read_text("utf-8"), markdown, measures)
+    yield from markdown_errors(markdown, metrics)
+    yield from html_errors((run.folder / "report.html").read_text("utf-8"), markdown, metrics)

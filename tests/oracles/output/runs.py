@@ -46,19 +46,19 @@ class Run:
         self.words = self.output = self.exit_code = None
         self.random = random.Random(name)  # for checks that choose, say, a moment to look at
 
-    def again(self, *options):
+    def rerun(self, *options):
         """Plays the same run with further options, such as --format junit.  Not for recordings."""
         return ringleader(self.words[0], *options, *self.words[1:], cwd=self.folder)
 
     @functools.cached_property
     def result(self):
         """What --format json says about the run.  Its `t_us` is when it ended, which may be after its last event."""
-        return json.loads(self.again("--format", "json").stdout)["runs"][0]
+        return json.loads(self.rerun("--format", "json").stdout)["runs"][0]
 
-    def play(self, scenario, words):
+    def execute(self, scenario, words):
         (self.folder / "random.ring").write_text(scenario)
         self.words = ["run", "random.ring", "--engine", "sim", *map(str, words)]
-        done = self.again("--trace", "run.jsonl")
+        done = self.rerun("--trace", "run.jsonl")
         if done.returncode not in (0, 1, 3):
             raise RuntimeError(f"{self.name}: {shlex.join(self.words)}\n{scenario}{done.stdout}{done.stderr}")
         self.output, self.exit_code = done.stdout, done.returncode
@@ -67,38 +67,38 @@ class Run:
 # ---- random scenarios ----
 
 
-def some_nodes(draw, names):
-    if draw.random() < 0.5:
-        return draw.choice(["leader"] * 6 + ["follower", "next", "others", "all"] + ["minority"] * (len(names) > 2))
-    return " ".join(sorted(draw.sample(names, draw.choice([1, 1, 1, 2]))))
+def some_nodes(rng, names):
+    if rng.random() < 0.5:
+        return rng.choice(["leader"] * 6 + ["follower", "next", "others", "all"] + ["minority"] * (len(names) > 2))
+    return " ".join(sorted(rng.sample(names, rng.choice([1, 1, 1, 2]))))
 
 
-def partition(draw, names):
-    if len(names) > 2 and draw.random() < 0.4:
+def partition(rng, names):
+    if len(names) > 2 and rng.random() < 0.4:
         return "partition minority | majority"
-    mixed = draw.sample(names, len(names))
-    borders = sorted(draw.sample(range(1, len(names)), min(len(names) - 1, draw.choice([1, 1, 2]))))
+    mixed = rng.sample(names, len(names))
+    borders = sorted(rng.sample(range(1, len(names)), min(len(names) - 1, rng.choice([1, 1, 2]))))
     return "partition " + " | ".join(" ".join(mixed[a:b]) for a, b in zip([0] + borders, borders + [None]))
 
 
-def fault(draw, names, of_programs):
+def fault(rng, names, of_programs):
     """A statement, and the one that undoes it or None."""
-    who, (one, other) = some_nodes(draw, names), draw.sample(names, 2)
-    link = draw.choice(["", f" {one} > {other}"])
+    who, (one, other) = some_nodes(rng, names), rng.sample(names, 2)
+    link = rng.choice(["", f" {one} > {other}"])
     choices = [
-        (6, f"kill {who}", draw.choice(["revive all", "revive all", f"revive {one}"])),
-        (3, f"pause {who}", draw.choice(["resume all", "resume all", f"resume {one}"])),
+        (6, f"kill {who}", rng.choice(["revive all", "revive all", f"revive {one}"])),
+        (3, f"pause {who}", rng.choice(["resume all", "resume all", f"resume {one}"])),
         (3, f"isolate {who}", "heal"),
-        (4, partition(draw, names), draw.choice(["heal", "heal", f"heal {one} {other}"])),
+        (4, partition(rng, names), rng.choice(["heal", "heal", f"heal {one} {other}"])),
         (1, f"cut {one} {other}", f"heal {one} {other}"),
         (2, f"cut {one} > {other}", "heal"),
-        (1, draw.choice(["cut leader > follower", "cut follower > leader", "cut leader follower"]), "heal"),
+        (1, rng.choice(["cut leader > follower", "cut follower > leader", "cut leader follower"]), "heal"),
         (1, "resign leader", None),
-        (1, f"delay {draw.choice([5, 40, 300])}ms{link}", f"delay 0ms{link}"),
-        (1, f"loss {draw.choice([10, 50, 100])}{link}", f"loss 0{link}"),
+        (1, f"delay {rng.choice([5, 40, 300])}ms{link}", f"delay 0ms{link}"),
+        (1, f"loss {rng.choice([10, 50, 100])}{link}", f"loss 0{link}"),
         (0.5, f"duplicate 30{link}", f"duplicate 0{link}"),
         (0.5, f"reorder 30{link}", f"reorder 0{link}"),
-        (1, f"drift {one} {draw.choice([-400000, -9000, 9000, 400000])}", f"drift {one} 0"),
+        (1, f"drift {one} {rng.choice([-400000, -9000, 9000, 400000])}", f"drift {one} 0"),
         (0.3, "note something else", None),
     ]
     if of_programs:
@@ -106,70 +106,70 @@ def fault(draw, names, of_programs):
             (1, f"kill {who} mid-answer", "revive all"),
             (0.5, f"crash {who}", "revive all"),
             (1, f"wipe {who}", "revive all"),
-            (0.7, f"clock {who} {draw.choice(['+1h', '-90s', '+250ms'])}", "clock all resync"),
+            (0.7, f"clock {who} {rng.choice(['+1h', '-90s', '+250ms'])}", "clock all resync"),
             (1, f"disk {who} hangs", "disk all works"),
             (0.5, f"disk {who} slow 80ms", "disk all works"),
             (1, f'tell {one} {{"type":"stand"}}', None),
         ]
     else:
         choices += [(1, "pause leader before-write", "resume all")]
-    return draw.choices(choices, [weight for weight, *_ in choices])[0][1:]
+    return rng.choices(choices, [weight for weight, *_ in choices])[0][1:]
 
 
-def fault_or_hold(draw, names, of_programs):
+def fault_or_hold(rng, names, of_programs):
     """The same, but half of them hold links.  Some repairs cut or hold a link again at once."""
-    if draw.random() < 0.5:
-        return fault(draw, names, of_programs)
+    if rng.random() < 0.5:
+        return fault(rng, names, of_programs)
 
-    one, other = draw.sample(names, 2)
-    links = draw.choice([f"{one} all", f"all > {one}", f"{one} {other}", f"{one} > {other}", "leader > others"])
-    repair = draw.choice(["heal", f"heal {one} {other}", f"heal {one} all"])
-    again = draw.choice(["", "", f"\n+0s cut {one} > {other}", f"\n+0s hold {one} {other}"])
-    return f"hold {links}", repair + again
+    one, other = rng.sample(names, 2)
+    links = rng.choice([f"{one} all", f"all > {one}", f"{one} {other}", f"{one} > {other}", "leader > others"])
+    repair = rng.choice(["heal", f"heal {one} {other}", f"heal {one} all"])
+    rerun = rng.choice(["", "", f"\n+0s cut {one} > {other}", f"\n+0s hold {one} {other}"])
+    return f"hold {links}", repair + rerun
 
 
-def scenario(draw, nodes, of_programs, draw_fault=fault):
+def scenario(rng, nodes, of_programs, random_fault=fault):
     names = list("ABCDEFGHIJ"[:nodes])
     lines, repairs = [f"nodes {nodes}"], []
 
     def add(statement):
-        lines.append(f"+{draw.choice([0, 0, 3, 30, 150, 400, 700, 700, 1300]) * draw.randint(70, 130) * 10}us {statement}")
+        lines.append(f"+{rng.choice([0, 0, 3, 30, 150, 400, 700, 700, 1300]) * rng.randint(70, 130) * 10}us {statement}")
 
-    if draw.random() < 0.85:
+    if rng.random() < 0.85:
         lines.append("0s expect leader within 3s")
-    for _ in range(draw.choice([1, 1, 2, 2, 3, 4, 6, 9])):
-        statement, repair = draw_fault(draw, names, of_programs)
+    for _ in range(rng.choice([1, 1, 2, 2, 3, 4, 6, 9])):
+        statement, repair = random_fault(rng, names, of_programs)
         add(statement)
         repairs += [repair] if repair else []
-        if draw.random() < 0.25:
-            add("expect " + draw.choice(["leader within 1s", "agreement within 1s", "no leader within 500ms",
-                                         "leader for 300ms", f"leader {draw.choice(names)} within 300ms"]))
-        while repairs and draw.random() < 0.5:
-            add(repairs.pop(draw.randrange(len(repairs))))
-    lines.append(f"+{draw.choice([100, 900, 2000])}ms note the end")
+        if rng.random() < 0.25:
+            add("expect " + rng.choice(["leader within 1s", "agreement within 1s", "no leader within 500ms",
+                                         "leader for 300ms", f"leader {rng.choice(names)} within 300ms"]))
+        while repairs and rng.random() < 0.5:
+            add(repairs.pop(rng.randrange(len(repairs))))
+    lines.append(f"+{rng.choice([100, 900, 2000])}ms note the end")
     return "\n".join(lines) + "\n"
 
 
 # ---- the kinds of runs ----
 
 
-def play_built_in(run, seed):
-    draw = run.random
-    words = ["--seed", seed, "--quorum", draw.choice(["active", "active", "majority", "majority", "none"])]
-    if draw.random() < 0.3:
-        words += ["--break", draw.choice(BROKEN_RULES)]
-    if draw.random() < 0.15:
-        words += ["--max-downtime", draw.choice(["200ms", "1s"])]
-    run.play(scenario(draw, draw.choice([2, 3, 3, 3, 4, 5, 5, 6, 7, 10]), False), words)
+def run_built_in(run, seed):
+    rng = run.random
+    words = ["--seed", seed, "--quorum", rng.choice(["active", "active", "majority", "majority", "none"])]
+    if rng.random() < 0.3:
+        words += ["--break", rng.choice(BROKEN_RULES)]
+    if rng.random() < 0.15:
+        words += ["--max-downtime", rng.choice(["200ms", "1s"])]
+    run.execute(scenario(rng, rng.choice([2, 3, 3, 3, 4, 5, 5, 6, 7, 10]), False), words)
 
 
-def play_program(run, seed, command, nodes, draw_fault=fault):
-    draw = run.random
+def run_program(run, seed, command, nodes, random_fault=fault):
+    rng = run.random
     words = ["--seed", seed]
     for option, values in ("--recover", ["500ms", "2s"]), ("--overlap", ["100ms", "1s"]), ("--max-downtime", ["400ms"]):
-        if draw.random() < 0.25:
-            words += [option, draw.choice(values)]
-    run.play(scenario(draw, nodes, True, draw_fault), words + ["--", *command])
+        if rng.random() < 0.25:
+            words += [option, rng.choice(values)]
+    run.execute(scenario(rng, nodes, True, random_fault), words + ["--", *command])
 
 
 def compile_nodes(folder):
@@ -177,22 +177,22 @@ def compile_nodes(folder):
     subprocess.run(["cc", "-o", Path(folder) / "fickle", HERE / "fickle.c"], check=True)
 
 
-def play_fickle(run, seed):
-    play_program(run, seed, ["../fickle", seed], run.random.choice([2, 3, 3, 4, 5, 7]))
+def run_fickle(run, seed):
+    run_program(run, seed, ["../fickle", seed], run.random.choice([2, 3, 3, 4, 5, 7]))
 
 
-def play_held(run, seed):
-    play_program(run, seed, ["../fickle", seed], run.random.choice([2, 3, 3, 4, 5]), fault_or_hold)
+def run_held(run, seed):
+    run_program(run, seed, ["../fickle", seed], run.random.choice([2, 3, 3, 4, 5]), fault_or_hold)
 
 
-def play_python(run, seed):
+def run_python(run, seed):
     reports = [["python3", path] for path in sorted((ROOT / "tests/data/nodes/reports").glob("*.py"))
                if "# system:" not in path.read_text()]
     commands = [[name] for name in PROGRAMS] + reports
-    play_program(run, seed, commands[seed % len(commands)], run.random.choice([3, 3, 4]))
+    run_program(run, seed, commands[seed % len(commands)], run.random.choice([3, 3, 4]))
 
 
-KINDS = {"built-in": play_built_in, "fickle": play_fickle, "held": play_held, "program": play_python}
+KINDS = {"built-in": run_built_in, "fickle": run_fickle, "held": run_held, "program": run_python}
 
 
 def recordings():

@@ -6,8 +6,8 @@ from pathlib import Path
 import reports
 import runs
 import verdict
-from events import violation_complaints
-from metrics import Measures
+from events import violation_errors
+from metrics import Metrics
 from sentences import require
 from situations import SITUATIONS
 
@@ -15,16 +15,16 @@ SEEDS = 4
 TABLE = (Path(__file__).resolve().parents[3] / "src/bench/faults/sometimes.h").read_text("utf-8")
 
 
-def draw_options(draw, seed):
+def random_options(rng, seed):
     """Options with which most runs fail, and not all at once."""
     if seed % 3 == 0:
-        return ["-n", "2..4", "--max-downtime", draw.choice(["200ms", "500ms", "1s"])], ["--", "../fickle", seed]
-    words = ["-n", draw.choice(["3", "2..5"]), "--quorum", draw.choice(["active", "majority", "majority", "none"])]
-    words += ["--break", draw.choice(runs.BROKEN_RULES)] * (draw.random() < 0.4)
-    return words + ["--max-downtime", draw.choice(["150ms", "300ms", "700ms"])], []
+        return ["-n", "2..4", "--max-downtime", rng.choice(["200ms", "500ms", "1s"])], ["--", "../fickle", seed]
+    words = ["-n", rng.choice(["3", "2..5"]), "--quorum", rng.choice(["active", "majority", "majority", "none"])]
+    words += ["--break", rng.choice(runs.BROKEN_RULES)] * (rng.random() < 0.4)
+    return words + ["--max-downtime", rng.choice(["150ms", "300ms", "700ms"])], []
 
 
-def situation_complaints(bits, trace, read):
+def situation_errors(bits, trace, read):
     """The run that was counted has ended at its violation, and the one that is kept may go on."""
     whole, cut = read(trace), trace.with_name("cut.jsonl")
     cut.write_text("".join(trace.read_text("utf-8").splitlines(True)[:whole.violations[0]["seq"] + 1]), "utf-8")
@@ -33,19 +33,19 @@ def situation_complaints(bits, trace, read):
     for bit, words in enumerate(sorted(SITUATIONS, key=TABLE.index)):
         is_seen = bool(bits >> bit & 1)
         cannot_occur = is_seen and (whole.header["quorum"] == "none" or whole.header["quorum"] == "majority" and "membership" in words)
-        yield from require(cannot_occur or any(is_seen == bool(SITUATIONS[words](world)) for world in (part, whole)), f"{is_seen}: {words}")
+        yield from require(cannot_occur or any(is_seen == bool(SITUATIONS[words](cluster)) for cluster in (part, whole)), f"{is_seen}: {words}")
 
 
-def text_complaints(text, measures):
-    world = measures.world
-    remark = re.search(r" +found (?:without any fault|by random faults, \D+(\d+) faults?) on (\d+) nodes\n", text)
-    commands = sum(event["event"] == "command" for event in world.events)
-    yield from require(int(remark[1] or 0) <= commands and int(remark[2]) == len(world.names), remark[0])
-    yield from verdict.text_complaints(text.replace(remark[0], "").replace("seed ", "seed-", 1).partition("      to repeat")[0], measures)
+def text_errors(text, metrics):
+    cluster = metrics.cluster
+    note = re.search(r" +found (?:without any fault|by random faults, \D+(\d+) faults?) on (\d+) nodes\n", text)
+    commands = sum(event["event"] == "command" for event in cluster.events)
+    yield from require(int(note[1] or 0) <= commands and int(note[2]) == len(cluster.names), note[0])
+    yield from verdict.text_errors(text.replace(note[0], "").replace("seed ", "seed-", 1).partition("      to repeat")[0], metrics)
 
 
 def check(run, seed, read):
-    options, program = draw_options(run.random, seed)
+    options, program = random_options(run.random, seed)
 
     def test(*words):
         return runs.ringleader("test", "--only", "random", "-j", 1, *words, *options, *program, cwd=run.folder).stdout
@@ -55,18 +55,18 @@ def check(run, seed, read):
         return
 
     name = f"seed-{entry['seed']}"
-    world = read(run.folder / "told" / f"{name}.jsonl")
-    measures = Measures(world, entry["t_us"])
-    yield from violation_complaints(world)
-    yield from verdict.json_complaints(entry, measures)
-    yield from text_complaints(test("--seed", entry["seed"], "--report", "report.md"), measures)
-    yield from reports.timeline_complaints((run.folder / "report.md").read_text("utf-8"), world, entry["t_us"])
+    cluster = read(run.folder / "told" / f"{name}.jsonl")
+    metrics = Metrics(cluster, entry["t_us"])
+    yield from violation_errors(cluster)
+    yield from verdict.json_errors(entry, metrics)
+    yield from text_errors(test("--seed", entry["seed"], "--report", "report.md"), metrics)
+    yield from reports.timeline_errors((run.folder / "report.md").read_text("utf-8"), cluster, entry["t_us"])
 
-    again = json.loads(runs.ringleader("run", "--format", "json", f"told/{name}.ring", *program, cwd=run.folder).stdout)["runs"][0]
-    yield from require(all(again[key] == entry[key] for key in ("exit", "summary", "failures")), "`run` of its scenario agrees")
+    rerun = json.loads(runs.ringleader("run", "--format", "json", f"told/{name}.ring", *program, cwd=run.folder).stdout)["runs"][0]
+    yield from require(all(rerun[key] == entry[key] for key in ("exit", "summary", "failures")), "`run` of its scenario agrees")
 
     whole = json.loads(test("--seed", entry["seed"], "--set", "shrink=no", "--keep", "found", "--format", "json"))
     trace = run.folder / "found" / f"{name}.jsonl"
-    yield from require(read(trace).violations[0]["property"] == world.violations[0]["property"], "it still violates the same property")
+    yield from require(read(trace).violations[0]["property"] == cluster.violations[0]["property"], "it still violates the same property")
     if not program:
-        yield from situation_complaints(whole["totals"]["situation_bits"], trace, read)
+        yield from situation_errors(whole["totals"]["situation_bits"], trace, read)

@@ -28,7 +28,7 @@ class Sentences:
                     for found in [pattern.fullmatch(text)] if found]
         return verdicts[0] if verdicts else None
 
-    def complaints(self, text, about, where=""):
+    def errors(self, text, about, where=""):
         verdict = self.verdict(text, about)
         if not verdict:
             yield f"{'unknown' if verdict is None else 'false'}: {where}`{text}` {about!r:.600}"
@@ -47,7 +47,7 @@ def nodes_in(text):
     return frozenset(re.findall("[A-J]", text))
 
 
-def are(text, nodes):
+def names_exactly(text, nodes):
     """Does the text name just these nodes?  Many may be given by their number."""
     counted = re.fullmatch(r"(\d+) nodes", text)
     return int(counted[1]) == len(nodes) if counted else nodes_in(text) == frozenset(nodes)
@@ -70,7 +70,7 @@ def span_range(text):
     return (0, us) if below else (us - step_us // 2, us + step_us)
 
 
-def lasts(text, least_us, most_us=None):
+def matches_duration(text, least_us, most_us=None):
     """Can the text stand for this duration, or for one in this range?"""
     low_us, high_us = span_range(text)
     return least_us is not None and least_us < high_us and low_us <= (least_us if most_us is None else most_us)

@@ -2,22 +2,22 @@
 from collections import Counter
 
 
-def takeovers(world):
+def takeovers(cluster):
     """The elections that ringleader counts: the first lease of each time in office.  A leader that raises its term stays."""
-    return [event for event in world.of("lease") if world.before(event["seq"]).node[event["node"]].lease_until_us is None]
+    return [event for event in cluster.of("lease") if cluster.before(event["seq"]).node[event["node"]].lease_until_us is None]
 
 
 def at_some(kind, test):
     """The test gets the moment before an event, the name of its node, and the event."""
-    return lambda world: any(test(world.before(event["seq"]), event.get("node"), event) for event in world.of(kind))
+    return lambda cluster: any(test(cluster.before(event["seq"]), event.get("node"), event) for event in cluster.of(kind))
 
 
 def ever(test):
-    return lambda world: any(map(test, world.during(0, world.end_us)))
+    return lambda cluster: any(map(test, cluster.during(0, cluster.end_us)))
 
 
 def dropped(*reasons):
-    return lambda world: any(event["reason"] in reasons for event in world.of("drop"))
+    return lambda cluster: any(event["reason"] in reasons for event in cluster.of("drop"))
 
 
 def has_lapsed(now, name):
@@ -33,25 +33,25 @@ def outlasts_one_way_cuts(now, name, _):
     """It led when links were last cut or healed, and has done so for longer than a lease since."""
     if not now.one_way_cuts():
         return False
-    last = [command for command in now.world.commands if command.seq <= now.seq and command.word in ("cut", "hold", "partition", "isolate", "heal")][-1]
-    return (now.t_us - last.t_us > now.world.header["timers_us"]["lease"] and
-            all(name in then.claimants() for then in now.world.during(last.t_us, now.t_us) if last.seq <= then.seq <= now.seq))
+    last = [command for command in now.cluster.commands if command.seq <= now.seq and command.word in ("cut", "hold", "partition", "isolate", "heal")][-1]
+    return (now.t_us - last.t_us > now.cluster.header["timers_us"]["lease"] and
+            all(name in then.claimants() for then in now.cluster.during(last.t_us, now.t_us) if last.seq <= then.seq <= now.seq))
 
 
 def has_fast_and_slow(now, *_):
-    drift = {name: float(command.rest[0].rstrip("%")) for command in now.world.commands if command.word == "drift" and command.seq <= now.seq
+    drift = {name: float(command.rest[0].rstrip("%")) for command in now.cluster.commands if command.word == "drift" and command.seq <= now.seq
              for name in command.nodes}
     return min(drift.values(), default=0) < 0 < max(drift.values(), default=0)
 
 
-def has_duplicate(world):
-    originals = {event["id"]: event.get("copy_of") or event["id"] for event in world.of("send")}
-    return any(count > 1 for count in Counter(originals.get(event["id"], event["id"]) for event in world.of("deliver")).values())
+def has_duplicate(cluster):
+    originals = {event["id"]: event.get("copy_of") or event["id"] for event in cluster.of("send")}
+    return any(count > 1 for count in Counter(originals.get(event["id"], event["id"]) for event in cluster.of("deliver")).values())
 
 
-def has_overtaking(world):
+def has_overtaking(cluster):
     links = {}
-    for event in world.of("deliver"):
+    for event in cluster.of("deliver"):
         links.setdefault((event["from"], event["to"]), []).append(event["id"])
     return any(ids != sorted(ids) for ids in links.values())
 
@@ -62,7 +62,7 @@ def keeps_later_vote(now, _, event):
 
 
 SITUATIONS = {
-    "a leader was elected with a node down": lambda world: any(world.before(event["seq"]).down() for event in takeovers(world)),
+    "a leader was elected with a node down": lambda cluster: any(cluster.before(event["seq"]).down() for event in takeovers(cluster)),
     "the lease of a leader in a minority partition expired": at_some("role", expires_in_minority),
     "a leader was kept although some links worked one way only": at_some("lease", outlasts_one_way_cuts),
     "two nodes were candidates at once": ever(lambda now: len(now.where(lambda node: node.role == "candidate")) > 1),
@@ -79,13 +79,13 @@ SITUATIONS = {
     "a change of the membership had to wait": at_some("membership", lambda now, name, event: event["pending"]),
     "the membership was empty": ever(lambda now: not now.members),
     "a revived node rejoined the membership":
-        at_some("membership", lambda now, _, event: any(now.node[name].life > 1 for name in set(event["members"]) - now.members)),
+        at_some("membership", lambda now, _, event: any(now.node[name].incarnation > 1 for name in set(event["members"]) - now.members)),
     "all nodes were down at once": ever(lambda now: now.down() == set(now.node)),
     "the resource refused a late write": at_some("write", lambda now, name, event: not event["accepted"]),
     "a leader paused between checking its lease and writing":
-        at_some("pause", lambda now, name, _: now.world.of("leader_write", node=name, from_us=now.t_us, until_us=now.t_us)),
+        at_some("pause", lambda now, name, _: now.cluster.of("leader_write", node=name, from_us=now.t_us, until_us=now.t_us)),
     "a paused leader resumed after its lease had expired": at_some("resume", lambda now, name, _: has_lapsed(now, name)),
-    "a leader resigned and released its voters": lambda world: world.of("release"),
+    "a leader resigned and released its voters": lambda cluster: cluster.of("release"),
     "a late resignation did not end a vote of a later term": at_some("send", keeps_later_vote),
     "both copies of a message were delivered": has_duplicate,
     "a message was delivered after a later one": has_overtaking,

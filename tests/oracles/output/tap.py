@@ -3,48 +3,48 @@ import json
 import re
 
 import runs
-from metrics import Measures, number_complaints
+from metrics import Metrics, metric_errors
 from sentences import require
 from verdict import DETAILS, REASONS, has_failed
 
 TEST = re.compile(r"TAP version 13\n1\.\.1\n(?:# under test: .*\n)?(ok|not ok) 1 - .*\n  ---\n((?:  .*\n)*)  \.\.\.\n(?:# (\S.*)\n)?((?:# \S.*\n)*)((?:#   .*\n)*)")
 
 
-def summary_complaints(summary, measures):
+def summary_errors(summary, metrics):
     """The four numbers for machines.  None is "not measured"."""
-    for key, (least_us, most_us) in ("downtime_us", measures.downtime()), ("split_brain_us", measures.split_brain()):
-        may_lack = measures.first_us is None or measures.world.subject == "system"
-        yield from require(may_lack if summary[key] is None else least_us <= summary[key] <= most_us, f"{key}: {summary[key]}", measures)
-    yield from require(summary["failover_us"] in measures.failovers_us(), f"failover_us: {summary['failover_us']}", measures.failovers)
-    yield from require(summary["lost_writes"] in (None, measures.lost), f"lost_writes: {summary['lost_writes']}")
-    yield from require(not summary["machine_busy"] or measures.world.of("busy"), "machine_busy: true")
+    for key, (least_us, most_us) in ("downtime_us", metrics.downtime()), ("split_brain_us", metrics.split_brain()):
+        may_be_missing = metrics.first_us is None or metrics.cluster.subject == "system"
+        yield from require(may_be_missing if summary[key] is None else least_us <= summary[key] <= most_us, f"{key}: {summary[key]}", metrics)
+    yield from require(summary["failover_us"] in metrics.failovers_us(), f"failover_us: {summary['failover_us']}", metrics.failovers)
+    yield from require(summary["lost_writes"] in (None, metrics.lost), f"lost_writes: {summary['lost_writes']}")
+    yield from require(not summary["machine_busy"] or metrics.cluster.of("busy"), "machine_busy: true")
 
 
-def tap_complaints(done, measures):
-    test, world = TEST.fullmatch(done.stdout), measures.world
+def tap_errors(done, metrics):
+    test, cluster = TEST.fullmatch(done.stdout), metrics.cluster
     if not test:
         yield f"unknown: `{done.stdout}`"
         return
 
-    word, block, numbers, remarks, story = test.groups()
+    word, block, numbers, notes, incident = test.groups()
     fields = {key: json.loads(value) for key, value in re.findall(r"^ +(\w+): (.+)", block, flags=re.M)}
-    failures = [line[4:] for line in story.splitlines()]
-    yield from require((word == "ok") == (done.returncode == 0) and (done.returncode == 1) == has_failed(world), word)
-    yield from require(bool(failures) == (has_failed(world) or not all(event["met"] for event in world.of("expect"))), "story:", failures)
+    failures = [line[4:] for line in incident.splitlines()]
+    yield from require((word == "ok") == (done.returncode == 0) and (done.returncode == 1) == has_failed(cluster), word)
+    yield from require(bool(failures) == (has_failed(cluster) or not all(event["met"] for event in cluster.of("expect"))), "story:", failures)
     if word == "not ok":
-        yield from require(fields["seed"] == world.header["seed"], f"seed: {fields['seed']}")
-        yield from REASONS.complaints(fields["message"], measures)
+        yield from require(fields["seed"] == cluster.header["seed"], f"seed: {fields['seed']}")
+        yield from REASONS.errors(fields["message"], metrics)
     for text in failures:
-        yield from DETAILS.complaints(text, measures)
+        yield from DETAILS.errors(text, metrics)
 
-    yield from summary_complaints(fields, measures)
+    yield from summary_errors(fields, metrics)
     if numbers:
-        yield from number_complaints(numbers, measures)
-    for remark in remarks.splitlines():
-        yield from DETAILS.complaints(remark[2:], measures)
+        yield from metric_errors(numbers, metrics)
+    for note in notes.splitlines():
+        yield from DETAILS.errors(note[2:], metrics)
 
 
-def check(run, world):
+def check(run, cluster):
     if run.words and run.random.random() < 0.5:
-        return tap_complaints(run.again("--format", "tap"), Measures(world, run.result["t_us"]))
-    return tap_complaints(runs.ringleader("explain", "-q", "--format", "tap", run.trace), Measures(world, world.length_us))
+        return tap_errors(run.rerun("--format", "tap"), Metrics(cluster, run.result["t_us"]))
+    return tap_errors(runs.ringleader("explain", "-q", "--format", "tap", run.trace), Metrics(cluster, cluster.length_us))

@@ -8,13 +8,13 @@ set -u
 program=$(realpath "${RINGLEADER:-build/ringleader}")
 here=$(mktemp -d)
 trap 'rm -r "$here"' EXIT
-${CC:-cc} -std=gnu11 -O1 -shared -fPIC -o "$here/fail.so" tests/stress/memory/fail.c 2> "$here/said" ||
+${CC:-cc} -std=gnu11 -O1 -shared -fPIC -o "$here/fail.so" tests/stress/memory/fail.c 2> "$here/errors" ||
     { echo "1..0 # SKIP this is not the GNU C library"; exit 0; }
 traces=$(realpath tests/data/traces)
 . tests/oracles/logs/small.sh
 cd "$here" || exit 1
 nights
-"$program" run -q --engine sim --seed 1 --trace t.jsonl --keep kept --format json leader-dies > results 2> said
+"$program" run -q --engine sim --seed 1 --trace t.jsonl --keep kept --format json leader-dies > results 2> errors
 echo 'screen -' > screen
 head -n 60 t.jsonl > cut.jsonl
 "$program" test --only random --seeds 1..6 --shard 1/2 --set fault-time=1s --format json > sums
@@ -46,7 +46,7 @@ sed 's/_ms":9/_ms":400/' node.sh > slow-node.sh
 # in real time, a run of a fixed length may end before a node has answered
 echo '20ms expect leader within 15s' > led.ring
 
-play() { # NUMBER COMMAND
+run_command() { # NUMBER COMMAND
     local input=/dev/null verdict=ok
     [[ $2 != explain* ]] || input=ash.log
     # shellcheck disable=SC2086
@@ -60,11 +60,11 @@ while read -r command; do
     [[ -n ${ALL:-} || $command == *.jsonl* && $command != *--keep* ]] || continue
     count=$((count + 1))
     if [[ $command == *node.sh ]]; then
-        play $count "$command" > beside.$count 2>&1 &
+        run_command $count "$command" > parallel.$count 2>&1 &
     elif [[ $command == *'--keep .'* ]]; then
-        (mkdir $count && cd $count && play $count "$command") > beside.$count 2>&1 &
+        (mkdir $count && cd $count && run_command $count "$command") > parallel.$count 2>&1 &
     else
-        play $count "$command"
+        run_command $count "$command"
     fi
 done << COMMANDS
 explain --format json kept cut.jsonl
@@ -104,6 +104,6 @@ test --only random -q --seeds 1..1 -n 2 --set fault-time=5ms -- sh slow-node.sh
 test --only model -q -n 2 --set states=200 -- sh node.sh
 COMMANDS
 wait
-cat beside.*
+cat parallel.*
 echo "1..$count"
 [ ! -e failed ]

@@ -39,7 +39,7 @@ def node(path, *arguments):
     return ["--", sys.executable, "-S", f"tests/data/{path}", *arguments]
 
 
-def mistakes_of(folder):
+def bugs_of(folder):
     names = sorted(path.stem for path in Path("tests/data/bugs", folder, "scenarios").glob("*.ring"))
     program = f"bugs/{folder}/{COLLECTIONS[folder]}"
     return {name: ["-n", "3..5", "--recover", "2s", *node(program, name)] for name in names}
@@ -115,9 +115,9 @@ def search(arguments, nth_range):
     first = 1 + nth_range * SEEDS_APART
     is_model_only = ("--only", "model") in zip(arguments, arguments[1:])
     seeds = [] if is_model_only else ["--seeds", f"{first}..{first + SEEDS_APART - 1}"]
-    with tempfile.TemporaryDirectory() as kept:
+    with tempfile.TemporaryDirectory() as saved:
         result, spent_s = run([
-            RINGLEADER, "test", "--set", "shrink=no", "--keep", kept, "--time", "60m", "--jobs", "1",
+            RINGLEADER, "test", "--set", "shrink=no", "--keep", saved, "--time", "60m", "--jobs", "1",
             *seeds, "--format", "json", *arguments])
 
     failed = next((entry for entry in result["runs"] if entry["exit"] == 1), None)
@@ -146,12 +146,12 @@ def count_found(results):
     return sum(found_by is not None for _, found_by in results)
 
 
-def measure(pool, part, mistakes):
+def measure(pool, part, bugs):
     """Prints a row for each mistake, and one for all."""
-    wanted = os.environ.get("MISTAKES", "").split() or mistakes
+    expected = os.environ.get("MISTAKES", "").split() or bugs
     ranges = range(int(os.environ.get("RANGES", 5)))
     pending = {name: [pool.submit(search, arguments, i) for i in ranges]
-               for name, arguments in mistakes.items() if name in wanted}
+               for name, arguments in bugs.items() if name in expected}
 
     table = []
     for name, futures in pending.items():
@@ -168,7 +168,7 @@ def measure(pool, part, mistakes):
 
 
 def main():
-    parts = {**{folder: mistakes_of(folder) for folder in COLLECTIONS},
+    parts = {**{folder: bugs_of(folder) for folder in COLLECTIONS},
              "others": other_programs(), "rules": broken_rules()}
     with ThreadPoolExecutor(int(os.environ.get("JOBS", os.cpu_count()))) as pool:
         for part in os.environ.get("PARTS", "").split() or parts:

@@ -90,13 +90,13 @@ def on_earlier_days(text, day, count):
 def busy_lines(series, now, byte_count):
     least_s, most_s, text = BUSY_LINES[series]
     template = string.Template(text)
-    dice = random.Random(1)
+    rng = random.Random(1)
     while byte_count > 0:
-        now += datetime.timedelta(seconds=dice.uniform(least_s, most_s))
+        now += datetime.timedelta(seconds=rng.uniform(least_s, most_s))
         lines = template.substitute(
             day=now.date(), date=f"{now:%d %b %Y}", time=f"{now:%T}", ms=f"{now:%f}"[:3],
-            took=dice.randrange(100, 3000), id=dice.randrange(10000, 60000),
-            job=dice.randrange(10000, 60000))
+            took=rng.randrange(100, 3000), id=rng.randrange(10000, 60000),
+            job=rng.randrange(10000, 60000))
         byte_count -= len(lines)
         yield lines
 
