@@ -1,21 +1,21 @@
 #!/bin/sh
-# Build a Debian package of the tree into build/deb, by the files of .ci/debian.  The same tree
-# gives the same package, byte for byte, wherever it lies.
-# Usage: deb.sh VERSION COMMIT ("" where there is no git)
+# Build a Debian package into build/deb from .ci/debian.  The build is reproducible regardless of the tree's
+# path.
+# Usage: deb.sh VERSION COMMIT (empty without git)
 set -eu
 commit=$2
 cd "$(dirname "$0")/.."
 export DEB_BUILD_OPTIONS="noautodbgsym ${DEB_BUILD_OPTIONS:-}" LC_ALL=C.UTF-8
 unset MAKEFLAGS MAKELEVEL MFLAGS CC CFLAGS CPPFLAGS LDFLAGS BUILD
 
-# of the last commit, or of what says what is new
+# The time of the last commit, or else of the changelog.
 when=$({ [ -n "$commit" ] && git -c safe.directory='*' log -1 --format=%ct; } || stat -c %Y CHANGELOG.md)
 version=$1${commit:++$(date -u -d "@$when" +%Y%m%d).$commit}-0.1
 tree=build/deb/ringleader-$1
 
 rm -rf build/deb
 mkdir -p "$tree"
-# without git nothing can be told from what it forgets; the tests stay here
+# List the files explicitly, since git may be unavailable.  The tests are not packaged.
 cp -r Makefile LICENSE CHANGELOG.md .ci src include assets "$tree"
 mv "$tree/.ci/debian" "$tree/debian"
 printf %s "$commit" > "$tree/debian/commit"
@@ -28,7 +28,7 @@ ringleader ($version) unstable; urgency=medium
 END
 (cd "$tree" && dpkg-buildpackage --build=binary --no-sign) > build/deb/log 2>&1 || {
     tail -n 40 build/deb/log >&2
-    echo "the package could not be built; all of it: build/deb/log" >&2
+    echo "the package could not be built; full log: build/deb/log" >&2
     exit 1
 }
 ls build/deb/*.deb

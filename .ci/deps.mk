@@ -1,5 +1,5 @@
-# What is missing on this machine.  The Makefile includes this, and has its own rules only if
-# MISSING is empty.  .ci/deps does the installing.
+# Detects missing dependencies; .ci/deps installs them.  The Makefile defines its own rules only if MISSING is
+# empty.
 
 BUILDING := $(filter-out deb debian web web-page deps help clean format format-check uninstall,$(or $(MAKECMDGOALS),all))
 TESTING := $(filter-out all dashboard run install bench pictures,$(BUILDING))
@@ -21,8 +21,8 @@ MISSING := $(strip $(MISSING))
 endif
 
 ifneq ($(MISSING),)
-# These goals fetch what they need once, then start afresh so that pkg-config is asked again; every
-# other one only says what to type.
+# These goals install their dependencies once and restart make, so that pkg-config runs again.  Other goals only
+# print the install command.
 ifeq ($(filter-out all dashboard run test install,$(BUILDING))$(RINGLEADER_DEPS_TRIED),)
 $(BUILDING):
 	@.ci/deps $(DEPS_LEVEL)

@@ -1,6 +1,6 @@
 # The files that are built into the program; the Makefile includes this.
 #
-# $(call embed,FOLDER/NAME,FILES) makes the table NAME, which a header of src/FOLDER declares.  Its
+# $(call embed,FOLDER/NAME,FILES) generates the table NAME, which a header of src/FOLDER declares.  Its
 # object is FOLDER/NAME.table.o, so it is built and linked only with that folder.  It also depends on
 # the folders of its files, which change when a file is removed.  A third argument is an option of embed.sh.
 define embed_rule

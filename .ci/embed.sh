@@ -5,7 +5,7 @@
 #   --classes        the files are Python modules.  A row has the `title` of the class, and no text.
 #
 # The rows are sorted by name, unless one of the files is a menu.txt.  That must name all others,
-# and tells their order and their [sections].  The table `things` has `thing_count` rows.
+# and gives their order and their [sections].  The table `things` has `thing_count` rows.
 set -eu
 export LC_ALL=C
 naming='s,.*/(.*),\1 &,; s,\.(ring|py|md|txt) , ,' classes=0

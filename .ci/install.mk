@@ -2,8 +2,8 @@
 
 PREFIX ?= /usr/local
 
-# The man page and the completions (`ringleader list`), and where they are looked for.  Debian's zsh
-# has a folder of its own for packages; fish looks into /usr/local only if XDG_DATA_DIRS says so.
+# Install paths of the man page and the completions (`ringleader list`).  Debian's zsh has a separate folder for
+# packages; fish searches /usr/local only if XDG_DATA_DIRS includes it.
 SHARE = $(PREFIX)/share
 ZSH_FOLDER = $(if $(and $(filter /usr,$(PREFIX)),$(wildcard /etc/debian_version)),vendor-completions,site-functions)
 FISH_FOLDER = $(if $(filter /usr/local,$(PREFIX)),/etc/fish/completions,$(SHARE)/fish/vendor_completions.d)
@@ -12,7 +12,7 @@ GENERATED = man='$(SHARE)/man/man1/ringleader.1' \
     completion-fish='$(FISH_FOLDER)/ringleader.fish' \
     completion-zsh='$(SHARE)/zsh/$(ZSH_FOLDER)/_ringleader'
 
-# Files to read and to copy.  Their folders keep the names that they have in assets and src.
+# Examples and documentation, installed under the folder names they have in assets and src.
 SHARED = $(filter-out %/menu.txt,$(wildcard assets/scenarios/*.ring assets/scenarios/systems/*.ring \
     assets/nodes/* assets/libraries/* assets/services/* assets/applications/* assets/manual/*.md assets/ci/*.yml \
     $(PYTHON_FILES) src/adapters/pyproject.toml src/adapters/ringleader/py.typed src/adapters/logs/*.logs))
@@ -34,7 +34,7 @@ install: all ## into PREFIX=/usr/local (and DESTDIR)
 	esac
 
 .PHONY: uninstall
-uninstall: ## what install left
+uninstall: ## remove the installed files
 	rm -f '$(DESTDIR)$(PREFIX)/bin/ringleader'
 	@for f in $(GENERATED); do rm -f '$(DESTDIR)'"$${f#*=}" || exit 1; done
 	rm -rf '$(DESTDIR)$(SHARE)/ringleader'

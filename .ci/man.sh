@@ -1,5 +1,5 @@
 #!/bin/sh
-# Print the man page: ringleader.1.md, with the program's own reference in the place of its comment.
+# Print the man page: ringleader.1.md, with its comment replaced by the program's reference text.
 # Usage: man.sh PROGRAM
 set -eu
 page=$(dirname "$0")/../assets/ringleader.1.md

@@ -1,9 +1,8 @@
-# Tests, benchmarks and checks of style; the Makefile includes this.  tests/README.md explains them.
+# Tests, benchmarks and style checks.  Included by the Makefile; see tests/README.md.
 #
-# Nothing here has to be edited for a new test: it is found by its folder, and says itself when it runs.
+# New tests are found by folder.  Marker comments in a test select the targets that run it.
 
-# ---- what may be set on the command line ------------------------------------
-# Kinds of tests, and parts of the paths of those that are wanted.
+# KINDS selects test folders; ONLY selects tests by substrings of their paths.
 KINDS ?= systems tty oracles tools unit stress cli
 ONLY ?=
 # ALL=1: the slow tests run, too, and the others try more seeds, rows and failures.
@@ -11,7 +10,7 @@ export ALL ?=
 # The adapters that the conformance suite runs.
 export SYSTEMS ?= redis etcd
 FUZZ_SECONDS ?= 20
-# 0: libFuzzer draws a seed.
+# 0: libFuzzer picks a random seed.
 FUZZ_SEED ?= 0
 CLANG_FORMAT ?= clang-format
 CLANG_TIDY ?= clang-tidy
@@ -19,7 +18,7 @@ CLANG_TIDY ?= clang-tidy
 # ---- flags ------------------------------------------------------------------
 CMOCKA_CFLAGS := $(call pkg,--cflags cmocka)
 CMOCKA_LIBS := $(call pkg,--libs cmocka)
-# Tests compile three times as fast when nobody optimises them; cmocka gives each a state that few use.
+# -O0 compiles tests three times as fast.  Most tests ignore cmocka's state parameter.
 TEST_CFLAGS = $(ALL_CFLAGS) -O0 -U_FORTIFY_SOURCE -Wno-unused-parameter $(SYSTEM_CFLAGS) $(FULL_CFLAGS) -Itests $(CMOCKA_CFLAGS) \
     $(if $(DEBUG),,-g0)
 comma := ,
@@ -42,7 +41,7 @@ TESTS_web := $(call find_tests,web/*.js)
 TESTS_docs := $(wildcard README.md assets/manual/*.md assets/manual/reference/*.md src/*.md tests/README.md tests/oracles/*/README.md)
 TESTS_lint := $(wildcard .ci/lint/*)
 
-# $(call marked,WORD): the tests that have a line of comment `WORD: why`.
+# $(call marked,WORD): the tests with the marker comment `WORD: reason`.
 CANDIDATES := $(foreach k,$(KINDS),$(TESTS_$(k)))
 marked = $(shell grep -lE '^(.|/[*]) $(1): ' $(CANDIDATES) /dev/null)
 containing = $(foreach t,$(CANDIDATES),$(if $(strip $(foreach o,$(1),$(findstring $o,$t))),$t))
@@ -63,7 +62,7 @@ $(call programs,$(call find_tests,$(1)/*.c)): %: %.o $(call helpers,$(1)) $(LIBR
 	$$(call progress,LINK,$$@)$$(CC) $$(ALL_LDFLAGS) $$(TEST_LDFLAGS) -o $$@ $$(filter-out $$(EXCLUDED_HELPERS),$$^) $$(TEST_LIBS)
 endef
 $(foreach f,unit/* tty stress/fuzz stress/chaos oracles/model_checker tools/bench,$(eval $(call folder_rule,$(f))))
-# lets the k-th of these calls fail
+# These tests intercept the wrapped calls to inject failures.
 $(BUILD)/tests/unit/runtime/session_trace_source: TEST_LDFLAGS = -Wl,--wrap=state_event
 $(BUILD)/tests/unit/runtime/threads_fail: TEST_LDFLAGS = -Wl,--wrap=pthread_create,--wrap=calloc,--wrap=realloc
 # these search millions of states
@@ -78,21 +77,21 @@ endif
 .PHONY: test-programs test test-slow test-docs lint test-tsan model-check golden fuzz
 MAKE_TEST = +@$(MAKE) --no-print-directory test
 test-programs: all $(call programs,$(TESTS))
-# With exec, for make passes a signal on to no one but its own child.
+# Use exec, because make forwards signals only to its direct child.
 test: test-programs $(if $(filter web,$(KINDS)),web browser) ## the tests; KINDS='unit tty', ONLY=part-of-path, ALL=1
 	@BUILD='$(BUILD)' CC='$(CC)' SAN='$(SAN)' RINGLEADER='$(PROGRAM)' exec tests/run $(TESTS)
-test-slow: ## the tests that say `slow:`, and with ALL=1 those that say `deep:`
+test-slow: ## the tests marked `slow:`, and those marked `deep:` with ALL=1
 	$(MAKE_TEST) DEEP=1 MARKED='slow|deep' ONLY='$(shell grep -l 'mark[.]slow' $(TESTS_systems))'
 test-docs: ## the examples and links of the README and the manual
 	$(MAKE_TEST) KINDS=docs
-lint: ## the rules for the sources
+lint: ## lint the sources
 	@! command -v micromamba > /dev/null || .ci/conda linters
 	$(MAKE_TEST) KINDS=lint
-test-tsan: ## the scenarios and the tests that say `threads:`, under ThreadSanitizer
+test-tsan: ## the scenarios and the tests marked `threads:`, under ThreadSanitizer
 	$(MAKE_TEST) SAN=tsan MARKED=threads ONLY=.ring
 model-check: ## every row of the model checker's tables
 	$(MAKE_TEST) ALL=1 TEST_TIMEOUT=3600 ONLY=oracles/model_checker/
-golden: ## write the outputs in transcripts and pages anew (then read the diff); ONLY=part-of-path
+golden: ## update the expected output in transcripts and docs (review the diff); ONLY=part-of-path
 	$(MAKE_TEST) GOLDEN_UPDATE=1 KINDS='$(sort $(KINDS) docs)'
 fuzz: ## libFuzzer (clang) looks for inputs that crash, FUZZ_SECONDS=20 for each target
 	@$(MAKE) --no-print-directory CC=clang SAN=fuzz fuzz-search
@@ -104,18 +103,18 @@ $(FUZZERS:%=%.search): %.search: %
 	    -artifact_prefix=$<-crash- $(addprefix -dict=,$(wildcard tests/stress/fuzz/$(notdir $<).dict)) \
 	    $<.found tests/stress/fuzz/corpus/$(notdir $<) > $<.log 2>&1 || { tail -n 40 $<.log; exit 1; }
 
-# ---- tools for people, each in its own folder -----------------------------------
+# ---- manual tools, one per folder ----------- -----------------------------------
 .PHONY: soak bench pictures mutate systems test-output test-explain debian
 debian: ## as root: `make run` and `make test` on a bare Debian 12, 13 and sid; ARGS=trixie
 	@tests/tools/debian/run $(ARGS)
-test-explain: all ## holds `explain` against random faults on real systems; ARGS='--systems etcd redis'
+test-explain: all ## check `explain` against random faults on real systems; ARGS='--systems etcd redis'
 	@RINGLEADER='$(PROGRAM)' tests/oracles/logs/truth.py --record build/explain-runs $(ARGS)
-test-output: all ## no false sentence in thousands of random runs; ARGS='--only incident built-in:7'
+test-output: all ## check the output of thousands of random runs; ARGS='--only incident built-in:7'
 	@RINGLEADER='$(PROGRAM)' tests/oracles/output/check.py --scale 200 --jobs "$$(getconf _NPROCESSORS_ONLN)" $(ARGS)
-bench: $(call programs,$(call find_tests,tools/bench/*.c)) ## measure speed, and how soon `test` finds mistakes; ARGS='dashboard model logs bugs baseline'
-pictures: ## those of README.md
-mutate: ## does any test notice a changed rule; ARGS=quick for a sample
-systems: ## every real system and store that is installed is tried once; ARGS='NAME...'
+bench: $(call programs,$(call find_tests,tools/bench/*.c)) ## measure speed, and how soon `test` finds bugs; ARGS='dashboard model logs bugs baseline'
+pictures: ## regenerate the pictures in README.md
+mutate: ## mutation testing of the election; ARGS=quick for a sample
+systems: ## test every installed system and store once; ARGS='NAME...'
 soak: ## an hour of random keys and of `test`; ARGS='--minutes 5 etcd'
 soak bench pictures mutate systems: all
 	@BUILD='$(BUILD)' CC='$(CC)' SAN='$(SAN)' RINGLEADER='$(PROGRAM)' TESTS='$(TESTS)' tests/tools/$@/run $(ARGS)
@@ -135,5 +134,5 @@ tidy: ## clang-tidy on src/
 C_FILES = $(filter-out src/web/libc/%,$(shell find src include -name '*.[ch]')) $(filter-out tests/data/%,$(shell find tests -name '*.[ch]'))
 format: ## clang-format, in place
 	@CLANG_FORMAT='$(CLANG_FORMAT)' .ci/format $(C_FILES)
-format-check: ## clang-format, complaining only
+format-check: ## clang-format, check only
 	@CLANG_FORMAT='$(CLANG_FORMAT)' .ci/format --check $(C_FILES)

@@ -1,10 +1,10 @@
 #!/bin/sh
-# Calls and habits that have no place here, each with what to do instead.
-# Calls in comments and string literals are not looked at.
+# Rejects banned calls and style violations, and suggests a replacement for each.  Calls in comments and string
+# literals are ignored.
 set -eu
 export LC_ALL=C
 
-# calls | the only places that may (- for none) | what to do instead; in regular expressions
+# Columns: calls (regex) | files that may use them (regex, - for none) | advice
 export CALLS='
 (fork|vfork|system|popen|daemon) | src/systems/(node/(member|supervisor)|clock/member_clock|workload/(requests|app_processes))[.]c|src/bench/pool/worker | never fork a program with threads: posix_spawn
 pthread_(cancel|kill|detach|exit) | - | end a thread by its wake descriptor and join it
@@ -13,11 +13,11 @@ pthread_(cancel|kill|detach|exit) | - | end a thread by its wake descriptor and 
 alloca | - | everything is bounded: an array with a _MAX
 signal | - | sigaction
 u?sleep | - | wait in poll, with a deadline
-(strtok|atoi|atoll?|atof|tmpnam|mktemp|tempnam|gmtime|localtime|ctime|asctime) | - | no errors, or not for threads: core/base/text.h, mkstemp, localtime_r
+(strtok|atoi|atoll?|atof|tmpnam|mktemp|tempnam|gmtime|localtime|ctime|asctime) | - | no error reporting, or not thread-safe: core/base/text.h, mkstemp, localtime_r
 (setjmp|longjmp|siglongjmp) | - | return an error
 assert | - | REQUIRE of core/base/require.h stays on in every build
 (secure_)?getenv | src/(runtime/(io|session)|cli|tui|bench/pool)/|src/systems/(node/(inside|member)|subject/session/system_file)[.]c | read the environment in io, session, cli or tui
-(v?[fd]?printf|f?puts|f?putc|putchar|fwrite|perror) | src/(runtime/io/print|runtime/session/trace_file|campaign/scratch|bench/pool/worker)[.]c|src/tui/draw/ | print() of runtime/io/print.h: foreign text may hold orders to the terminal
+(v?[fd]?printf|f?puts|f?putc|putchar|fwrite|perror) | src/(runtime/io/print|runtime/session/trace_file|campaign/scratch|bench/pool/worker)[.]c|src/tui/draw/ | print() of runtime/io/print.h: untrusted text may contain escape sequences
 (exit|_exit|_Exit|quick_exit|abort) | src/(runtime/io/interrupt|runtime/session/|cli/|bench/pool/|tui/|web/)|src/systems/(node/(inside|member|supervisor)|clock/member_clock)[.]c | return an error, or REQUIRE'
 
 # shellcheck disable=SC2046,SC2016
@@ -26,7 +26,7 @@ awk '
         print FILENAME ":" FNR ": " text
         bad = 1
     }
-    # The line without comments, and with "" for what is between quotes.
+    # Returns the line without comments, and with literals replaced by "".
     function code_of(rest, kept, token) {
         while (rest != "") {
             if (in_comment) {
@@ -58,20 +58,20 @@ awk '
         gsub(/[\200-\277]/, "", columns) # the later bytes of a UTF-8 character
         if (length(columns) > 100) report(length(columns) " columns, at most 100")
     }
-    /\t/ { report("a tab; four blanks") }
-    /[ \t\r]$/ { report("blanks at the end") }
+    /\t/ { report("tab; use four spaces") }
+    /[ \t\r]$/ { report("trailing whitespace") }
     /[Ii]n sync with/ { report("make both from one table, or assert that they agree") }
     /^ .*snprintf[(].*info(->|[.])text/ { report("err_info_describe() of core/base/error.h") }
     FILENAME ~ /^(src|include).core.election./ && tolower($0) ~ /(^|[^a-z])(programs?|systems?|logs|subjects?)([^a-z]|$)/ {
-        report("the election knows nothing of what else can be under test: see core/trace/subject.h")
+        report("the election must not refer to other subjects: see core/trace/subject.h")
     }
     FILENAME !~ /^tests/ {
         code = code_of($0)
         if (code ~ /(^|[^a-z])(stood|signatures?|signers?|duty|beat|roster|chooser|complaints|rooms?)([^a-z]|$)/ &&
             code !~ /X[(]/)
-            report("a name in words of our own: say pre-vote, vote, leader write, heartbeat, membership, rng, diagnostics, capacity")
+            report("nonstandard name: use pre-vote, vote, leader write, heartbeat, membership, rng, diagnostics, capacity")
         gsub(/put(s|c|char)[(]([^",]+[?] "" : )?""/, "literal(", code)
-        if (code ~ any_call) # awk compiles an expression anew whenever it differs from the last
+        if (code ~ any_call) # prefilter: awk recompiles a regex whenever it changes
             for (i = 2; i <= rules; i++)
                 if (code ~ call[i] && FILENAME !~ place[i]) report(instead[i])
     }

@@ -1,5 +1,5 @@
 #!/bin/sh
-# `make clean GOAL` in a built tree builds GOAL anew, also with many jobs.  One object shows it.
+# Checks that `make clean GOAL` rebuilds GOAL in a built tree, also with parallel jobs.
 set -eu
 copy=$(mktemp -d)
 trap 'rm -rf "$copy"' EXIT

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Every header compiles alone, and is read only once.
+# Checks that every header is self-contained and has #pragma once.
 set -eu
 export LC_ALL=C
 status=0
@@ -7,12 +7,12 @@ report() { echo "$1"; status=1; }
 flags=$(pkg-config --cflags ncursesw)
 for header in $(find include src -name '*.h' ! -path '*/libc/*' | sort); do
     grep -qx '#pragma once' "$header" || report "$header: #pragma once is missing"
-    # The build has shown it if the module's source includes this header before any other.
+    # The build already checks a header that its own source includes first.
     module=${header#*/}
     [ "$(grep -sm 1 '^#' "src/${module%.h}.c")" != "#include \"$module\"" ] || continue
     # shellcheck disable=SC2086
     ${CC:-cc} -std=gnu11 -Wall -Wextra -Werror -iquote include -iquote src $flags -fsyntax-only -include "$header" -x c /dev/null || status=1
 done
-# The page at the head of pages.h is there to be copied.
+# The example at the top of pages.h must compile.
 sed -n 's/^ \*     //p' include/tui/pages/pages.h | ${CC:-cc} -std=gnu11 -Wall -Wextra -Werror -iquote include -iquote src -fsyntax-only -x c - || status=1
 exit $status

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
-"""The design of src/README.md: who may use whom, by includes and by the objects' symbols; which
-headers lie in include/; who may see a library; and what the dashboard's folders do not speak of."""
+"""Enforces the layering in src/README.md: dependencies between folders (by includes and symbols), which headers
+belong in include/, which files may use each library, and which terms the dashboard's folders must not mention.
+"""
 import glob
 import os
 import platform
@@ -151,7 +152,7 @@ def name_errors(path, text):
 
 
 def misplaced_headers(texts):
-    """A header lies in include/ if another top folder includes it, itself or through a header."""
+    """Yields misplaced headers.  A header belongs in include/ if another top folder includes it, even indirectly."""
     includes = {name_of(path): own_includes(text) for path, text in texts.items()}
     waiting = [header for name, headers in includes.items() for header in headers
                if top_folder(header) != top_folder(name)]
@@ -169,7 +170,7 @@ def misplaced_headers(texts):
 
 
 def symbol_errors(paths):
-    """Objects have other symbols under a sanitizer, and off Linux."""
+    """Yields forbidden symbol dependencies.  Skipped with sanitizers and off Linux, where symbols differ."""
     if os.environ.get("SAN") or platform.system() != "Linux":
         return
 

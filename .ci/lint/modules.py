@@ -1,9 +1,9 @@
 #!/usr/bin/env python3
-"""Each module has its own header, and a file includes what it uses; judged by the objects' symbols.
+"""Checks module headers against the objects' symbols.
 
-What FOLDER/NAME.o exports is declared in FOLDER/NAME.h, below include/ or beside the source.
-A source that names a symbol of another module includes that module's header, itself or in its own.
-The contract of an exported function stands in the header, so its definition has no comment.
+Everything that FOLDER/NAME.o exports is declared in FOLDER/NAME.h, under include/ or next to the source.
+A source that uses another module's symbol includes that module's header, directly or through its own header.
+An exported function is documented in the header, not above its definition.
 """
 import glob
 import os
@@ -20,7 +20,7 @@ COMMENTED_DEFINITION = re.compile(r"\*/\n\w[\w\s*]*?\b(\w+)\([^;{}]*\) \{")
 
 
 def code_of(*paths):
-    """The text of those files that exist, without comments."""
+    """Returns the concatenated text of the existing files, without comments."""
     text = "".join(open(path, encoding="utf-8").read() for path in paths if os.path.exists(path))
     return re.sub(r"/\*.*?\*/", "", text, flags=re.S)
 
@@ -30,7 +30,7 @@ def header_of(module):
 
 
 def symbols(modules, which):
-    """The names of the symbols of each module.  One nm reads them all, for it is slow to start."""
+    """Returns the symbol names of each module.  Runs nm only once, because it starts slowly."""
     objects = [f"{module}.o" for module in modules]
     listing = subprocess.check_output(["nm", "-A", "-g", "-P", which, *objects], cwd=BUILD, text=True)
     names = {module: [] for module in modules}

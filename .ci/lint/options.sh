@@ -1,5 +1,6 @@
 #!/bin/sh
-# Options are looked up by name, and a misspelt one would simply never be given.
+# Checks option names in the sources.  Options are looked up by name, so a misspelled one would silently never
+# match.
 set -eu
 known=$(for command in '' $("$RINGLEADER" help | sed -n '/^Commands/,/^$/s/^  \([a-z]*\) .*/\1/p'); do
     "$RINGLEADER" __complete "ringleader $command --" || true

@@ -1,15 +1,14 @@
 #!/usr/bin/env python3
-"""What a user reads has the words of assets/manual/glossary.md, and not those that they replaced.
+"""Checks that user-facing text uses the terms in assets/manual/glossary.md.
 
-It reads the sentences among the string literals of the C sources, and the texts in assets/.  A
-literal without a blank is a name in a trace, and so is a single
-word in `backquotes`.  Those must stay as they are, and are not looked at.
+Scans the C string literals and the texts in assets/.  Literals without a space and single words in `backquotes` are
+identifiers, such as names in traces, and are ignored.
 """
 import glob
 import re
 import sys
 
-# A regular expression for each word that has no place here, and what to say instead.
+# Banned words (regular expressions) and their replacements.
 REPLACED = {
     r"stall(s|ed|ing)?|freez(es?|ing)|frozen?": "pause",
     r"time-outs?": "timeout",
@@ -73,7 +72,7 @@ def main():
         for words, better in rules:
             found = words.search(prose)
             if found:
-                print(f"{path}:{number}: `{found.group().strip()}` is a word of our own: say {better}")
+                print(f"{path}:{number}: `{found.group().strip()}` is nonstandard: use {better}")
                 error_count += 1
 
     return 1 if error_count else 0

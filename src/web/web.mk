@@ -1,8 +1,8 @@
-# The page: the same sources as WebAssembly, in one HTML file.  The Makefile includes this.
+# Builds the web page: the same sources as WebAssembly, in one HTML file.  Included by the Makefile.
 
 WEB := build/web
 WEB_CC ?= clang
-# The page is the short program, in which the files of src/web replace these.
+# The page is the dashboard-only program, with these objects replaced by src/web.
 WEB_MAIN_REPLACES := cli/main.o cli/start.o cli/pager.o
 WEB_DISPLAY_REPLACES := $(patsubst %,tui/terminal/%.o,display keyboard output_queue signal_pipe terminfo tty)
 WEB_SYSTEM_REPLACES := runtime/threads/sys.o

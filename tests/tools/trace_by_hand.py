@@ -1,14 +1,14 @@
 #!/usr/bin/env python3
-"""trace_by_hand.py [KEY=JSON...] < STORY - writes the trace of a run in real time that never was.
+"""trace_by_hand.py [KEY=JSON...] < SCRIPT - writes a synthetic trace of a real-time run.
 
-It has three programs A, B and C, and P is 0.5 s.  KEY=JSON adds to its header.  Each line of the story is
+It has three programs A, B and C, and P is 0.5 s.  KEY=JSON adds to its header.  Each line of the script is
 a time in seconds and one of these; `;` also ends a line.
 
     leads NODE TERM [UNTIL]     TERM may be null; UNTIL is the end of a lease
     follower NODE TERM
     kill NODE
     do WORD...                  any other command
-    unplayed WORD...            a fault has found no node
+    unplayed WORD...            a fault matched no node
     busy FROM WAITED
     missed FROM [lacks_leader]  an expectation has failed, after waiting from FROM on
     silent NODE FROM            a program has not answered since FROM
@@ -38,7 +38,7 @@ def us(seconds):
 
 
 def events_of(now, verb, *words):
-    """The events of one line, as their kind and their fields."""
+    """Yields (kind, fields) for each event of one script line."""
     if verb in ("leads", "follower"):
         who = {"node": words[0], "term": json.loads(words[1])}
         yield "role", {**who, "role": "leader" if verb == "leads" else "follower"}
@@ -79,7 +79,7 @@ def events_of(now, verb, *words):
     elif verb == "end":
         yield "command", {"text": "note the end"}
     else:
-        sys.exit(f"trace_by_hand.py: `{verb}` means nothing")
+        sys.exit(f"trace_by_hand.py: unknown verb `{verb}`")
 
 
 def main():

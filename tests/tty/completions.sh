@@ -1,7 +1,7 @@
 #!/bin/bash
 # no sanitizer: it mostly runs other programs.
-# Goal: bash, zsh and fish find what `make install` left, and complete with it whatever can stand on a
-# line.  Method: tmux is the terminal; somebody types, and presses Tab.
+# Checks that bash, zsh and fish find the completions from `make install`, and complete every kind of argument.
+# Types into tmux and presses Tab.
 set -u
 cd "$(dirname "$0")/../.." || exit 2
 command -v lowdown > /dev/null || { echo '1..0 # SKIP `make install` needs lowdown'; exit 0; }
@@ -16,7 +16,7 @@ tap_result() { # STATUS TEXT
     number=$((number + 1))
     if [ "$1" -eq 0 ]; then echo "ok $number - $2"; else echo "not ok $number - $2"; failed=1; fi
 }
-shows() { # SHELL LINE: the last line is this one, within twenty seconds
+shows() { # SHELL LINE: waits up to 20 s for the last line to be LINE
     local last wanted="\$${2:+ $2}"
     for _ in $(seq 200); do
         last=$(tm capture-pane -p -t "$1" | grep '^\$' | tail -n 1)
@@ -30,7 +30,7 @@ shows() { # SHELL LINE: the last line is this one, within twenty seconds
 export HOME=$folder/home
 # without that last folder fish would begin by reading every man page of the machine
 mkdir -p "$HOME/.config/fish" "$folder/work" "$HOME"/{.local/share,.cache}/fish/generated_completions
-# `all` is there already: it is what is tested
+# `all` is already built: it is the program under test.
 env -u MAKEFLAGS -u MAKELEVEL make -s -o all install PREFIX="$HOME/.local" BUILD="${BUILD:-build/gcc}" > "$folder/said" 2>&1
 tap_result $? 'it is installed'
 sed 's/^/# /' "$folder/said"

@@ -1,4 +1,4 @@
-# For tests whose terminal is tmux; shows and see look at $session.  They go on in a folder of their own.
+# Helpers for tests that use tmux.  `shows` and `see` inspect $session.  Changes to a temporary folder.
 program=$(realpath "${RINGLEADER:-build/ringleader}")
 export LC_ALL=C.UTF-8
 unset TMUX
@@ -13,7 +13,7 @@ tap_result() { # STATUS TEXT
     number=$((number + 1))
     if [ "$1" -eq 0 ]; then echo "ok $number - $2"; else echo "not ok $number - $2"; failed=1; fi
 }
-within() { # SECONDS COMMAND...: it succeeds by then
+within() { # SECONDS COMMAND...: retries COMMAND until it succeeds or SECONDS pass
     local end=$((SECONDS + $1))
     shift
     until "$@"; do
@@ -26,7 +26,7 @@ shows() { tm capture-pane -p -t "$session" | grep -qE -- "$1"; }
 see() { # PATTERN
     within 20 shows "$1" || { tm capture-pane -p -t "$session" | sed 's/^/# /'; return 1; }
 }
-long=$((1000000 + $$)) # so long sleep the programs of this test, and nobody else's
+long=$((1000000 + $$)) # a unique sleep duration that identifies this test's programs
 export long
 # shellcheck disable=SC2317
 sleepers() { grep -lsaP "^sleep\x00$long\x00" /proc/[0-9]*/cmdline; }
@@ -36,6 +36,6 @@ are() { [ "$(sleepers | wc -l)" -eq "$1" ]; }
 # shellcheck disable=SC2317
 no_folders() { [ -z "$(find . -name 'ringleader-*')" ]; }
 
-# A server that ends with its last session takes a new one with it now and then.  It starts last, for
-# its sessions have the environment that it had.
+# A tmux server that exits with its last session can race with a new session.  Start the server last, because
+# sessions inherit its environment.
 tm start-server \; set-option -s exit-empty off

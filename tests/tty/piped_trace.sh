@@ -1,5 +1,5 @@
 #!/bin/bash
-# Goal: a trace comes through stdin, and keys from the terminal.  Method: tmux is the terminal.
+# Checks, in tmux, that the dashboard reads a trace from stdin and keys from the terminal.
 set -u
 cd "$(dirname "$0")/../.." || exit 2
 . tests/tty/lib_tmux.bash

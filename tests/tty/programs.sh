@@ -1,6 +1,6 @@
 #!/bin/bash
-# Goal: programs as nodes in real time, on a screen and without; and whatever happens to us, nothing of
-# theirs is left.  Method: tmux is the terminal, programs are a few lines of shell.
+# Runs small shell programs as nodes in real time, in tmux and without a terminal, and checks that no node
+# process survives however ringleader ends.
 set -u
 cd "$(dirname "$0")/../.." || exit 2
 . tests/tty/lib_tmux.bash
@@ -23,7 +23,7 @@ while read -r line; do
     esac
 done
 N
-# It starts children that leave its group, and does not care when its stdin ends.
+# This program starts children outside its process group, and ignores EOF on stdin.
 cat > parent << 'N'
 read -r line
 echo '{"dest":"ringleader","body":{"type":"init_ok"}}'
@@ -60,14 +60,14 @@ see 'SPLIT BRAIN' && sleep 0.3 && tm send-keys -t it '~' && see 'this key does n
     within 20 stand S && tm send-keys -t it C-z && see Stopped && within 20 stand T
 tap_result $? "Ctrl-Z stops programs with a clock of their own, too"
 tm send-keys -t it fg Enter && within 20 stand S && see 'SPLIT BRAIN'
-tap_result $? "they go on with us"
+tap_result $? "they resume with ringleader"
 tm send-keys -t it q && within 20 are 0
-tap_result $? "and end with us"
+tap_result $? "and exit with ringleader"
 tm kill-session -t it
 
 tm new-session -d -s it -x 120 -y 40 "'$program' -n 3 -- sleep $long; echo ended \$?; exec sleep 600"
 within 20 are 3 && tm send-keys -t it q && see 'ended 0' && ! shows 'broke the protocol'
-tap_result $? "keys are taken while programs start"
+tap_result $? "keys are handled while programs start"
 within 20 are 0
 tap_result $? "and nothing of them is left"
 
@@ -86,7 +86,7 @@ within 20 are 9
 kill -TERM $!
 wait $!
 [ $? -eq 143 ]
-tap_result $? "a signal ends it, though its programs do not care"
+tap_result $? "a signal ends it, though its programs ignore it"
 within 20 are 0
 tap_result $? "and nothing of them is left"
 echo "1..$number"

@@ -1,13 +1,12 @@
 #!/bin/bash
-# Goal: what is written shows what is meant, on terminals of every kind.  Method: tmux is the terminal.
-# Painted change by change the screen is the same as painted at once; and a recording, printed, ends in the
-# screen that the program saved as text.
+# Checks rendering on several terminal types, in tmux.  Incremental updates must give the same screen as a full
+# redraw, and a replayed recording must end in the screen that the program saved as text.
 set -u
 cd "$(dirname "$0")/../.." || exit 2
 polyglot=$PWD/tests/data/speaks-many-languages.py
 . tests/tty/lib_tmux.bash
 
-screen() { # without colours that end: that may be told behind a line's last character, or with the next line
+screen() { # Strip trailing colour resets, which may appear at the end of a line or on the next line.
     tm capture-pane -p "$@" -t "$session" | sed -E "s/(\x1b\[[0-9;]*m| )*\$//; s/^(\x1b\[(0|39|49)m)+//"
 }
 # shellcheck disable=SC2317 # called by within
@@ -20,12 +19,12 @@ for session in xterm-256color screen linux vt100 ansi; do
     tm new-session -d -s "$session" -x 120 -y 40 "TERM=$session '$program' -n 5 --engine sim --seed 3; exec sleep 600"
     see 'A leads' && tm send-keys -t "$session" K '?' Escape p Escape t Escape && see 'B leads' &&
         tm send-keys -t "$session" ' ' && see STOPPED
-    tap_result $? "$session: it is played"
+    tap_result $? "$session: the script runs"
     still changes
     tm send-keys -t "$session" C-l
     still anew
     diff changes anew
-    tap_result $? "$session: drawn anew it shows what it showed"
+    tap_result $? "$session: a full redraw gives the same screen"
     ! grep -q $'\x1b\\[[0-9;]*40m' anew
     tap_result $? "$session: the background is the terminal's own"
     tm send-keys -t "$session" q
@@ -38,7 +37,7 @@ session=foreign
 tm new-session -d -s foreign -x 120 -y 40 "'$program' --engine sim --seed 1 -- python3 '$polyglot'; exec sleep 600"
 see '我是领导者' && tm send-keys -t foreign ' ' && see STOPPED &&
     tm send-keys -t foreign ':theme light' Enter && tm resize-window -t foreign -x 81 -y 25
-tap_result $? "foreign: it is played"
+tap_result $? "foreign: the script runs"
 for key in '?' Escape e Escape Tab; do
     still before
     tm send-keys -t foreign "$key"
@@ -51,9 +50,9 @@ still changes
 tm send-keys -t foreign C-l
 still anew
 grep -q '我是领导者' anew && diff changes anew
-tap_result $? "foreign: drawn anew it shows what it showed"
+tap_result $? "foreign: a full redraw gives the same screen"
 
-# The terminal is stopped until more has changed than fits between it and the program.
+# Stop the terminal until the output exceeds the pty buffer.
 session=stopped
 tm new-session -d -s stopped -x 200 -y 50 "'$program' -n 10 --speed 10 --trace trace; exec sleep 600"
 see 'leads'
@@ -70,7 +69,7 @@ still changes
 tm send-keys -t stopped C-l
 still anew
 diff changes anew
-tap_result $? "stopped: drawn anew it shows what it showed"
+tap_result $? "stopped: a full redraw gives the same screen"
 
 cat > keys << 'K'
 wait "A leads term 1"

@@ -1,4 +1,4 @@
-// What the tests of the page share: a real Chromium, waiting for what should appear, and TAP.
+// Helpers for the web page tests: Chromium, polling, and TAP output.
 //
 //     #!/usr/bin/env node
 //     import { runTests, open, shows } from './lib.js';
@@ -6,9 +6,8 @@
 //       async 'a leader is elected'() { await shows(await open('#--seed 7'), /★ . leads/); },
 //     });
 //
-// A test fails when it throws, and when one of its pages throws, logs an error or asks the network
-// for anything.  TEST_NAME=TEXT tries only those whose name contains that; TIMEOUT_MS=5000 gives
-// up sooner.
+// A test fails if it throws, or if one of its pages throws, logs an error or makes a network request.
+// TEST_NAME=TEXT runs only the tests whose name contains TEXT; TIMEOUT_MS=5000 shortens the timeout.
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -28,7 +27,7 @@ const TIMEOUT_MS = Number(process.env.TIMEOUT_MS ?? 60000);
 const POLL_MS = 25;
 
 let browser;
-let problems = []; // of the test at hand
+let problems = []; // of the current test
 let servers = [];
 
 function skip(why) {
@@ -36,7 +35,7 @@ function skip(why) {
   process.exit(0);
 }
 
-// playwright-core, from build/browser.  Tests run side by side: one of them installs it.
+// playwright-core, from build/browser.  Tests run in parallel, so a lock guards the installation.
 function playwright() {
   const place = `${ROOT}build/browser/`;
   const install = `cmp -s "$0/package-lock.json" installed || { cp "$0"/package*.json . &&
@@ -55,8 +54,8 @@ function launch() {
   return playwright().chromium.launch({ executablePath });
 }
 
-// A static host on this machine, until the test ends: the page as /ringleader.html, and `files`,
-// { '/name': html }.  Returns its address, without a slash at the end.
+// Serves the page as /ringleader.html, and `files` ({ '/name': html }), on localhost until the test ends.
+// Returns the base URL without a trailing slash.
 export async function serve(files = {}) {
   const all = { '/ringleader.html': readFileSync(PAGE), '/favicon.ico': '', ...files };
   const server = createServer((request, response) => {
@@ -79,7 +78,7 @@ function watch(context) {
   });
 }
 
-// A Page of Playwright, in a browser that remembers nothing, until the test ends.
+// Opens a Playwright Page in a fresh browser context, which is closed when the test ends.
 //   address  '' or '#…' opens the page from disk; or a whole address, see serve()
 //   device   options of browser.newContext()
 export async function open(address = '', device = LAPTOP) {
@@ -91,7 +90,7 @@ export async function open(address = '', device = LAPTOP) {
   return page;
 }
 
-// Asks `probe` again and again until its answer is truthy, and returns that.
+// Polls `probe` until it returns a truthy value, and returns that value.
 export async function until(what, probe) {
   for (const end = Date.now() + TIMEOUT_MS; Date.now() < end; await pause(POLL_MS)) {
     const seen = await probe();
@@ -101,13 +100,13 @@ export async function until(what, probe) {
   throw new Error(`timed out waiting for ${what}`);
 }
 
-// The text of an element of a Page or a Frame; of the screen, a line for each row.
+// Returns the text of an element of a Page or Frame.  The screen has one line per row.
 export async function text(page, selector = '#screen') {
   const probe = selector => document.querySelector(selector)?.innerText ?? '';
   return (await page.evaluate(probe, selector)).replaceAll('\ufe0e', '');
 }
 
-// Waits until that text matches `pattern`, a RegExp or a part of it.  Returns the match.
+// Waits until the element's text matches `pattern`, a RegExp or a substring.  Returns the match.
 export async function shows(page, pattern, selector = '#screen') {
   let last = '';
   const matches = async () => {
@@ -128,7 +127,7 @@ async function runTest(test) {
   return problems.length === 0;
 }
 
-// Tries each of { name: async function }, one after the other.
+// Runs the tests, given as { name: async function }, sequentially.
 export async function runTests(all) {
   const selected = Object.entries(all).filter(([name]) => name.includes(process.env.TEST_NAME ?? ''));
   browser = await launch();

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// Whatever stands behind # in a link is read with care.
+// Tests the parsing of the URL fragment, which is untrusted.
 import assert from 'node:assert/strict';
 import { runTests, open, shows, text } from './lib.js';
 
@@ -26,7 +26,7 @@ await runTests({
     const page = await open('#no-such-lesson');
     await shows(page, /not shown as it was meant.*no-such-lesson/, '#notice');
     await shows(page, LEADS);
-    for (const [hash, said, where, seen] of [
+    for (const [hash, message, where, seen] of [
       ['--seed 3 --nodes 99', /from 2 to 10/, '#notice', /5 nodes +seed 3/],
       ['--seed 4 --hologram 3d --at 1s', /--hologram is left out/, '#notice', /seed 4.*1\.000 s/],
       [`--seed 5 --scenario '1s kill A; 2s ki`, /incomplete/, '#notice', /seed 5/],
@@ -37,7 +37,7 @@ await runTests({
     ]) {
       await follow(page, hash);
       await shows(page, seen);
-      await shows(page, said, where);
+      await shows(page, message, where);
     }
   },
 

@@ -1,6 +1,5 @@
 #!/usr/bin/env node
-// Goal: the page can be played by keys, mouse and fingers, also in an article, and by everybody.
-// Method: do so in Chromium.
+// Tests the page in Chromium: keyboard, mouse and touch input, embedding in an article, and accessibility.
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { runTests, LAPTOP, open, PHONE, serve, shows, text, until } from './lib.js';
@@ -25,7 +24,7 @@ async function clock(page) {
 
 async function swipe(page, [fromX, fromY], [toX, toY]) {
   const chromium = await page.context().newCDPSession(page);
-  let timestamp = Date.now() / 1000; // the finger stops before it is lifted: nothing flies on
+  let timestamp = Date.now() / 1000; // the finger stops before it is lifted: no inertial scrolling
   const touch = (type, ...touchPoints) =>
     chromium.send('Input.dispatchTouchEvent', { type, touchPoints, timestamp: timestamp += 0.1 });
   await touch('touchStart', { x: fromX, y: fromY });
@@ -57,14 +56,14 @@ await runTests({
     assert.ok(Math.abs(await widthOf('跟随者') / 6 - await widthOf('تابع هنا') / 8) < 0.1);
   },
 
-  async 'K kills the leader, the next one is elected, and a screen reader is told'() {
+  async 'K kills the leader, the next one is elected, and a screen reader announces it'() {
     const page = await led();
     await page.keyboard.press('K');
     await shows(page, '★ B leads');
     await shows(page, /A is killed[^]*B requests votes[^]*B leads term 2/, '[aria-live]');
-    const told = await text(page, '#told'), since = await clock(page);
+    const announced = await text(page, '#told'), since = await clock(page);
     await until('time to pass', async () => await clock(page) > since + 2);
-    assert.equal(await text(page, '#told'), told);
+    assert.equal(await text(page, '#told'), announced);
     await page.keyboard.press('3');
     await shows(page, 'C: follower, term 2, follows B', '#told');
     await page.keyboard.type('1,');
@@ -92,7 +91,7 @@ await runTests({
     await shows(page, '▸3 C');
   },
 
-  async 'a phone shows a ring that can be read, and fingers partition it, go back and ask why'() {
+  async 'a phone shows a ring that can be read, and touch input partitions it, goes back and opens the explanation'() {
     const page = await led(FAST, PHONE);
     const places = () => page.locator('#steady button').evaluateAll(
       buttons => buttons.map(button => button.getBoundingClientRect().toJSON()));
@@ -122,7 +121,7 @@ await runTests({
     });
   },
 
-  async 'fingers look at the past, read whole events, and have the key that a lesson asks for'() {
+  async 'touch input browses the history, opens events, and offers the key that a lesson asks for'() {
     const page = await led(FAST, PHONE);
     await shows(page, /"I am the[^]*leader!"/);
     for (const word of ['back', 'now', 'kill leader', 'more', 'events']) {
@@ -156,7 +155,7 @@ await runTests({
     await shows(page, 'A ● follower');
   },
 
-  async 'a phone types a statement, though its keyboard tells no keys'() {
+  async 'a phone types a statement, though its keyboard sends no key events'() {
     const page = await led(FAST, PHONE);
     const chromium = await page.context().newCDPSession(page);
     const compose = text => chromium.send('Input.imeSetComposition',
@@ -177,7 +176,7 @@ await runTests({
     await shows(page, 'C ✖ down');
   },
 
-  async 'the page says what it is, and its course is played by fingers and stays done'() {
+  async 'the page says what it is, and its course works by touch and saves progress'() {
     const page = await open(`${await serve()}/ringleader.html#--speed 10`, PHONE);
     const goOnTo = words => until(words, async () => {
       const screen = await text(page), asked = await text(page, '#told');
@@ -211,7 +210,7 @@ await runTests({
     await shows(page, 'lesson 3 of 9');
   },
 
-  async 'in an article it takes nothing until it is clicked, and rests out of sight'() {
+  async 'in an article it captures no input until it is clicked, and pauses off screen'() {
     const frame = (id, more) => `<iframe id=${id} name=${id} src="ringleader.html${FAST}" ${more}
       width=640 height=400></iframe><p style="height: 200vh"></p>`;
     const article = frame('upper', 'sandbox=allow-scripts') + frame('lower', '');

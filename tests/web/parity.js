@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// The page is the same program: what it holds runs in Chromium, beside the native one.
+// Checks that the WebAssembly build in Chromium gives the same results as the native program.
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
@@ -14,7 +14,7 @@ function native(words) {
   return { code: status, out: withoutBuild(stdout) };
 }
 
-// Gives a function like native(), for the program in the page.
+// Returns a function like native(), for the program in the page.
 async function inPage() {
   const page = await open('#--speed 0.01');
   const run = execFileSync('esbuild', [

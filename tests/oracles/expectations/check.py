@@ -1,10 +1,9 @@
 #!/usr/bin/env python3
-"""play.py SUBJECT... - does every line of inputs.table that must fail, fail, and only those?
+"""check.py SUBJECT... - checks that exactly the marked lines of inputs.table fail.
 
-It also holds the table against `ringleader list statements`: for each subject, each condition must
-fail or be refused in some case, and each word for nodes must stand in a line that fails,
-unless the subject has no such nodes.
-The head of inputs.table describes its notation.  One line is printed for each subject, and one for each mistake.
+Also checks the table's coverage of `ringleader list statements`.  For each subject, each condition must fail or be
+rejected in some case, and each node selector must appear in a failing line, unless the subject has no such nodes.
+The top of inputs.table describes the notation.  Prints one line per subject and one per problem.
 """
 import json
 import re
@@ -16,8 +15,8 @@ from pathlib import Path
 HERE = Path(__file__).parent
 OPTIONS = {"sim": ["--engine", "sim"], "threads": ["--engine", "threads"], "program": ["--engine", "sim"], "system": [],
            "service": ["--store", "tests/data/systems/idle-store.sh", "--works", "batch"]}
-UNSUPPORTED = ("has no store", "only a real system has nodes of other kinds")  # the refusals of words for nodes that count
-MARK = re.compile(r"\s+# (fails|refused)(?:: (.*))?$")
+UNSUPPORTED = ("has no store", "only a real system has nodes of other kinds")  # rejections that count as coverage of a node selector
+MARK = re.compile(r"\s+# (fails|rejected)(?:: (.*))?$")
 
 
 @dataclass
@@ -27,7 +26,7 @@ class Case:
     lines: list = field(default_factory=list)
 
     def marks(self):
-        """Yields the number of each marked line, the line, its mark, and the words that the message must have."""
+        """Yields the number of each marked line, the line, its mark, and the text that the message must contain."""
         for number, line in enumerate(self.lines, 1):
             if mark := MARK.search(line):
                 yield number, line[:mark.start()], mark[1], mark[2] or ""
@@ -47,7 +46,7 @@ def read_table():
 
 
 def messages_of(case, subject):
-    """Plays the case.  Returns whether it was refused, and what was said against each line, by its number."""
+    """Runs the case.  Returns whether it was rejected, and the messages by line number."""
     options = " ".join(OPTIONS[subject])
     if subject == "service" and "idle=" not in case.commands[subject]:
         options += " --set idle=30s"
@@ -62,7 +61,7 @@ def problems_of(case, subject):
     is_rejected, messages = messages_of(case, subject)
     for number, line, mark, text in case.marks():
         message = messages.pop(number, None)
-        if message is None or is_rejected != (mark == "refused"):
+        if message is None or is_rejected != (mark == "rejected"):
             yield f"`{line}` is not {'failed' if mark == 'fails' else mark}: {message}"
         elif text not in message:
             yield f"`{text}` is not in: {message}"
@@ -97,7 +96,7 @@ def main():
                 print(f"{subject}: {case.title}: {problem}")
         for gap in gaps_of(cases, conditions, groups):
             print(f"{subject}: {gap}")
-        print(f"{subject}: {len(conditions)} conditions and {len(groups)} words for nodes were tried")
+        print(f"{subject}: {len(conditions)} conditions and {len(groups)} node selectors were tested")
 
 
 main()

@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
-"""A node that reports what a scenario tells it to: `tell B {"type":"say","role":"broken"}`.
+"""A node that reports the role that a scenario sends it: `tell B {"type":"say","role":"broken"}`.
 
 With "for_ms" it is a follower again after that time.  At first A leads and the others follow it,
-without terms or leases.  Options: `mute` names no leader, and `broken` has B begin each life in that role.
+without terms or leases.  Options: `mute` names no leader, and `broken` has B begin each incarnation in that role.
 """
 import json
 import sys

@@ -1,7 +1,7 @@
 #!/bin/sh
 # A real system whose roles are fixed: A leads, and no node names a leader or has a term.
 # `start` runs a node.  `state ROLE` prints its role, which for a revived node other than A is ROLE.
-# `work` is a copy of a service instead, of which only A works.  With `work careless`, so does a revived copy.
+# `work` is an instance of a service instead, of which only A works.  With `work careless`, so does a revived instance.
 if [ "$1" != state ]; then
     [ ! -e "$NODE_DIR/lived" ] || touch "$NODE_DIR/revived"
     touch "$NODE_DIR/lived"

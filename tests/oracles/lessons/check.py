@@ -1,11 +1,11 @@
 #!/usr/bin/env python3
-"""Plays lessons in one dashboard at 80x24, with the keys that their pages name.
+"""Runs lessons in one 80x24 dashboard, pressing the keys that their pages name.
 
-    lessons.py course          the course, from lesson to lesson with Enter
-    lessons.py shuffled SEED   all lessons in a random order, each opened from the library
+    check.py course          the course in order, advancing with Enter
+    check.py shuffled SEED   all lessons in random order, each opened from the examples
 
-Each order is played twice: as the pages say, and with a wrong key and an experiment on every
-page.  Prints what is amiss, and how many pages were read.
+Each order runs twice: as instructed, and with a wrong key and an experiment on every page.  Prints the problems and
+the number of pages.
 """
 import difflib
 import json
@@ -18,7 +18,7 @@ from pathlib import Path
 
 SCENARIOS = Path(__file__).resolve().parents[3] / "assets" / "scenarios"
 
-# What a page says, and what the ring above it has to show when the page is left.
+# A page's text, and what the cluster view must show when the page is left.
 SHOWN = {
     "The node with the star leads": ["★ A leads", "vote: A"],
     "Step forward a few times": ["♥ A"],
@@ -73,7 +73,7 @@ def sections():
 
 
 def pages(name):
-    """Each is its text, and the statements below it."""
+    """Splits a lesson into pages: the text, and the statements below it."""
     found, says = [], False
     for line in (SCENARIOS / f"{name}.ring").read_text().splitlines():
         line = re.sub(r"^\+\S+ +say ", "say ", line)
@@ -88,7 +88,7 @@ def pages(name):
 
 
 def actions(text):
-    """What the text tells its reader to do to the ring, as lines of a script."""
+    """Yields the actions that the text asks for, as script lines."""
     for action in ACTION.findall(" ".join(re.findall(r"\((?:press|type) .*?\)", text))):
         if action.startswith(":"):
             yield f'type "{action}"\nkey Enter'
@@ -97,7 +97,7 @@ def actions(text):
 
 
 def steps(text, statements, rng):
-    """What the last line of the page comes to say, each time with what to do then."""
+    """Yields each expected prompt of the page, with the response to it."""
     todo, turns, asked = actions(text), True, False
     for statement in statements:
         verb, _, rest = statement.partition(" ")
@@ -157,7 +157,7 @@ def script(name, wrong, rng):
 
 
 def run_lessons(names, course, wrong, seed):
-    """The screens at the ends of all pages, and what was done to the lessons' own rings."""
+    """Returns the final screen of each page, and the commands executed on the lessons' clusters."""
     rng, lines = random.Random(seed), ["timeout 90s", "key ="]
     for name in names:
         if not course:
@@ -177,7 +177,7 @@ def run_lessons(names, course, wrong, seed):
                   if re.search('"event":"(command|expect)"', line)]
     rows = run.stdout.splitlines()
     screens = [rows[i:i + 24] for i in range(0, len(rows), 24)]
-    # In Raft it is chance who leads, and so who is cut off.
+    # Raft's leader is random, and so is the partitioned node.
     return screens, [(re.sub("^partition.*", "partition", event["text"]), event.get("met", True))
                      for event in events]
 
@@ -189,7 +189,7 @@ def check_pages(texts, screens, done):
         missing = [word for says, words in SHOWN.items() if says in text
                    for word in words if word not in ring]
         if missing or re.search(r"not so:|\b[SL][1-8]\b", "\n".join(rows)):
-            print(f"not borne out: {missing}", *rows, sep="\n")
+            print(f"not on the screen: {missing}", *rows, sep="\n")
     for text, met in done:
         if not met:
             print("not met:", text)
@@ -208,7 +208,7 @@ def main():
     check_pages(texts, *right)
     check_pages(texts, *wrong)
     if right[1] != wrong[1]:
-        print("wrong keys have reached a lesson's own ring:",
+        print("wrong keys have reached a lesson's cluster:",
               *difflib.unified_diff(*([text for text, _ in run[1]] for run in (right, wrong))),
               sep="\n")
     print(f"{len(names)} lessons, {len(texts)} pages")

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""tests/oracles/logs/cases.py [CASE...] - holds the answer of `ringleader explain` against cases/CASE/expect.
+"""tests/oracles/logs/cases.py [CASE...] - checks the result of `ringleader explain` against cases/CASE/expect.
 
-Each line of `expect` is a statement about the answer for the case's *.log and *.log.gz:
+Each line of `expect` is a statement about the result for the case's *.log and *.log.gz:
 
     system = patroni                                     a field has this value
     leaders: node = pg1, until ~ T19:50:0[6-9]           some entry of a list has all of these
@@ -10,7 +10,7 @@ Each line of `expect` is a statement about the answer for the case's *.log and *
     no leaders: ended = false                            `no` denies a statement
     no overlaps:                                         the list is empty
 
-The fields are those of the JSON, and one more: `text` is the brief answer as one line.
+The fields are those of the JSON, and one more: `text` is the brief output as one line.
 
 `~` searches for a regular expression, and `<` and `>` compare numbers.  A line that begins with #
 is a comment.  Prints each statement that does not hold, and then exits with 1.

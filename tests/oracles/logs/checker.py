@@ -1,8 +1,8 @@
-"""Holds an answer of `ringleader explain` against the truth of a recording.
+"""Checks a result of `ringleader explain` against the ground truth of a recording.
 
-The truth is no perfect witness, so each node has two sets of times: when it surely led, and when it
-may have taken itself for the leader.  A statement is false if it lies outside the second, and an
-answer is vague if it leaves out the first.  Complaints give seconds since the start of the run.
+The ground truth is imprecise, so each node has two sets of periods: when it certainly led, and when it may have
+considered itself the leader.  A statement outside the second set is false.  A period of the first set that the
+result lacks is an omission.  Messages give seconds since the start of the run.
 """
 import itertools
 import re
@@ -11,9 +11,9 @@ from pathlib import Path
 from periods import Periods, between
 from recorded import seconds
 
-TOLERANCE_S = 1.5  # roles are only polled, answers come late, and some stamps have whole seconds
-LONG_S = 5  # whole logs must show two leaders that last so long
-# Answers that leave open whether a node holds the office.
+TOLERANCE_S = 1.5  # roles are polled, replies are late, and some timestamps have whole seconds
+LONG_S = 5  # complete logs must reveal overlaps of this length
+# Roles that do not show whether a node is the leader.
 UNCLEAR_ROLES = ("unknown", "starting", "refusing", "stuck", "syncing")
 DAY_S = 86400
 
@@ -38,7 +38,7 @@ class Truth:
         leader = run.when(node, "role", "leader")
         self.led[node] = (leader - down - paused) & self.observed
 
-        # Who is elected but takes no writes yet may still answer that it is a candidate.
+        # An elected node that accepts no writes yet may still report that it is a candidate.
         elected = run.when(node, "role", "candidate").touching(leader)
         running_leading = (leader | elected | run.when(node, "role", *UNCLEAR_ROLES)) - down - paused
         paused_leading = Periods((begin, end) for begin, end in paused
@@ -46,7 +46,7 @@ class Truth:
         self.may_claim[node] = running_leading | paused_leading
 
     def overlaps(self):
-        """(period, nodes) where two nodes lead at once."""
+        """Returns (period, nodes) where two nodes lead at once."""
         return [(between(*period), {a, b}) for a, b in itertools.combinations(self.run.nodes, 2)
                 for period in longer_than(self.led[a] & self.led[b], LONG_S)
                 if not self.run.has_many_leaders]
@@ -56,10 +56,10 @@ class Verdict:
     def __init__(self, truth, result):
         self.truth, self.run, self.result = truth, truth.run, result
 
-    # ---- reading the answer
+    # ---- reading the result
 
     def nodes(self, name):
-        """Whom a name can mean.  An id that only the system knows can be any node."""
+        """Returns the nodes that a name can refer to.  A system-internal ID can be any node."""
         address = re.search(r"10\.\d+\.0\.(\d+)", name or "")
         if address:
             return self.run.nodes[int(address[1]) - 1:][:1] or self.run.nodes
@@ -67,7 +67,7 @@ class Verdict:
         return [node for node in self.run.nodes if node in words] or self.run.nodes
 
     def time(self, timestamp, line):
-        """When a line was really written.  The date does not count, for some logs have no year."""
+        """Returns the true time of a line.  Ignores the date, because some logs have no year."""
         writer = Path(line["file"]).name[0]
         moved_s = sum(one["ahead_s"] for one in self.result["clocks"] if one["node"] == writer)
         time = seconds(timestamp) + moved_s - self.run.ahead_s.get(writer, 0)
@@ -80,7 +80,7 @@ class Verdict:
     def period(self, statement):
         return between(*self.times(statement))
 
-    # ---- what is false
+    # ---- false statements
 
     def may_claim(self, name, period):
         period &= self.truth.observed.widened(-TOLERANCE_S)
@@ -107,10 +107,10 @@ class Verdict:
                  for line in (statement["first_line"], statement["last_line"])]
         return f"{key}: {', '.join(names)} from {begin:.1f} to {end:.1f} ({', '.join(lines)})"
 
-    # ---- what is left out, if the logs are whole
+    # ---- omissions, for complete logs
 
     def shows_leadership(self, begin, end, node):
-        """A lead that no line ends may go on after its last line, unless the process starts anew."""
+        """A leadership without an ending line may continue after its last line, unless the process restarts."""
         leading = self.truth.may_claim[node].widened(TOLERANCE_S).touching(between(begin, end))
         if leading & between(self.run.zero, self.run.ready):
             leading |= between(self.run.zero, begin)

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""falsified.py SERIES - puts lies into a true answer, and prints what the two judges say of each."""
+"""falsified.py SERIES - injects errors into a correct result, and prints what the two checkers report for each."""
 import copy
 import re
 import sys

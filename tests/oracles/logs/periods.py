@@ -1,4 +1,4 @@
-"""Sets of moments, for tests that compare who did what when.  Times are seconds."""
+"""Sets of time intervals, in seconds."""
 
 NEVER = float("inf")
 
@@ -32,11 +32,11 @@ class Periods:
         return Periods((begin, end) for begin, end in rest if begin < end)
 
     def widened(self, by_s):
-        """At both ends.  A negative number narrows."""
+        """Widens each period at both ends.  A negative number narrows it."""
         return Periods((begin - by_s, end + by_s) for begin, end in self)
 
     def touching(self, other):
-        """The periods that have a moment in common with `other`, each of them whole."""
+        """Returns the whole periods that intersect `other`."""
         return Periods(pair for pair in self if between(*pair) & other)
 
 

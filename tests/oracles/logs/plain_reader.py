@@ -1,4 +1,4 @@
-"""A second reader of lines, stamps and rules, which shares nothing with the program's."""
+"""An independent parser of log lines, timestamps and rules, which shares no code with the program."""
 import calendar
 import json
 import re
@@ -11,7 +11,7 @@ from recorded import read_lines
 SYSTEMS = Path(__file__).resolve().parents[3] / "src/adapters/logs"
 DAY_S = 86400
 
-# ---- stamps
+# ---- timestamps
 
 MONTHS = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".split()
 MONTH = "(?P<month>" + "|".join(MONTHS) + ")[a-z]*"
@@ -34,8 +34,9 @@ def utc_offset_s(zone):
 
 
 def timestamps_in(text, year, local_s=0):
-    """Each time in a line, in seconds since 1970, or since midnight if it has no date.  One without
-    a zone is `local_s` east of UTC."""
+    """Finds the timestamps of a line, in seconds since 1970, or since midnight without a date.  `local_s` is the
+    default UTC offset.
+    """
     timestamps = [float(number) for number in EPOCH.findall(text)]
     for time in TIME.finditer(text):
         hour, minute, second, zone = time.groups()
@@ -63,7 +64,7 @@ def lines_of(path):
 
 @lru_cache(None)
 def local_zone_s(path):
-    """A line shows the zone of its file if it has one time both without a zone and with one."""
+    """Infers a file's time zone from a line that has the same time with and without a zone."""
     for line in lines_of(path):
         if [bool(time[3]) for time in TIME.findall(line)[:2]] == [False, True]:
             local, universal = timestamps_in(line, 2000)[:2]
@@ -75,7 +76,7 @@ def local_zone_s(path):
 
 @lru_cache(None)
 def timestamps_at(path, number, year):
-    """The stamps of a line, or else of the line above it, if that has nothing but a stamp."""
+    """Returns the timestamps of a line, or else of the previous line if that holds only a timestamp."""
     lines = lines_of(path)
     timestamps = timestamps_in(lines[number - 1], year, local_zone_s(path))
     if not timestamps and number > 1 and re.fullmatch(r"=\w+ REPORT=+ \S+ =+|[^A-Za-z]*", lines[number - 2]):
@@ -93,7 +94,7 @@ def fields_of(record):
 
 @lru_cache(None)
 def variants_of_line(line):
-    """The line with its quotes escaped and without, or else its JSON as `message key=value`."""
+    """Returns the line with its quotes escaped and without, or else its JSON as `message key=value`."""
     try:
         record, end = json.JSONDecoder(strict=False).raw_decode(line, line.index('{"'))
     except ValueError:
@@ -117,9 +118,9 @@ TOKEN = re.compile(r"(\.\.\.|\$$|\{(?:%s|[^{}]*\|[^{}]*)\}|\|)" % "|".join(FIELD
 
 
 def translate(token, earlier):
-    if token in ("{me}", "{who}", "{key}"):  # where a name stands twice, it is the same
+    if token in ("{me}", "{who}", "{key}"):  # a repeated name must match the same text
         return f"(?P={token[1:-1]})" if token in earlier else f"(?P<{token[1:-1]}>{NAME})"
-    if token in ("...", "|"):  # a bar stands for the stamp
+    if token in ("...", "|"):  # a bar stands for the timestamp
         return ".*?"
     if token == "$":
         return "$"
@@ -154,7 +155,7 @@ def rules_in(system):
 
 @lru_cache(None)
 def rules_for(system):
-    """Its own rules, and the blocks of the files that it draws on."""
+    """Returns the system's rules, and the blocks of the files that it includes."""
     text = (SYSTEMS / f"{system}.logs").read_text()
     others = " ".join(re.findall(r"^= (?:relies on|borrows|embeds) (.*)", text, re.M)).split()
     return rules_in(system) + [rule for other in (*others, "machine") for rule in rules_in(other)
@@ -179,6 +180,6 @@ def texts_of(path):
 
 @lru_cache(None)
 def search(rule, path):
-    """The numbers of the lines that match."""
+    """Returns the numbers of the lines that match."""
     return [number for number, text in enumerate(texts_of(path), 1)
             if rule.literal in text and matches(rule, lines_of(path)[number - 1])]

@@ -1,4 +1,4 @@
-"""Dresses logs as tools do, and demands the same answer as from the bare logs.
+"""Adds the prefixes and wrappers of log tools, and expects the same result as from the bare logs.
 
 usage: prefixes.py FOLDER...    Each has the logs of one cluster, as NODE[.PROGRAM].log.gz.
 """
@@ -44,7 +44,7 @@ def add_prefixes(form, name, lines):
 
 
 def without_quotations(value):
-    """The answer without the places and the texts of lines, which a prefix does change."""
+    """Strips line locations and texts, which a prefix changes, from the result."""
     if isinstance(value, list):
         return [without_quotations(item) for item in value]
     if not isinstance(value, dict):

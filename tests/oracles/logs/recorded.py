@@ -1,4 +1,4 @@
-"""What really happened in a recording of a real system.  Times are seconds since 1970."""
+"""Reads the ground truth of a recording of a real system.  Times are seconds since 1970."""
 import csv
 import gzip
 import json
@@ -9,7 +9,7 @@ from pathlib import Path
 
 from periods import NEVER, Periods
 
-# The lines of a trace that are read, beside its header.
+# The lines of a trace that are read, besides its header.
 NEEDED = re.compile(r'"event":"(command|ready|role|start|stop|pause|resume)"')
 
 
@@ -40,7 +40,7 @@ class Recording:
         self.changes = defaultdict(list)  # for each node and aspect, (time, new state)
 
     def when(self, node, aspect, *states):
-        """The aspects are "role", which is what the node answered, and "machine"."""
+        """The aspects are "role", which is what the node reported, and "machine"."""
         changes = sorted(self.changes[node, aspect], key=lambda change: change[0])
         ends = [time for time, _ in changes[1:]] + [NEVER]
         return Periods((time, end) for (time, state), end in zip(changes, ends) if state in states)

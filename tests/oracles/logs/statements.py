@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""statements.py FOLDER... - holds each statement of `ringleader explain` against its lines.
+"""statements.py FOLDER... - checks each statement of `ringleader explain` against the log lines that it cites.
 
-Prints each statement about the logs in a FOLDER that they do not bear out, and then exits with 1.
+Prints the unsupported statements, and exits with 1 if there are any.
 """
 import json
 import re
@@ -100,7 +100,7 @@ class ResultChecker:
         writer = None if "other" in statement else statement["node"]
         self.check_time(first, statement["from"], writer)
 
-        # A stamp of whole seconds may seem to lie before the first line.  It is then rounded up.
+        # A timestamp of whole seconds may seem to lie before the first line.  It is then rounded up.
         is_coarse = statement["from"] and any(timestamp % 1 == 0 and 0 < seconds(statement["from"]) - timestamp < 1
                                          for timestamp in timestamps_at(*place(last), statement["from"][:4]))
         if not (is_coarse and statement["until"] == statement["from"]):
@@ -177,7 +177,7 @@ class ResultChecker:
         require(any(abs(a - b - statement["back_s"]) < ROUNDING_S for a in before for b in after),
                 "the stamps do not run backwards by that much")
 
-    # ---- the whole answer
+    # ---- the whole result
 
     def check_order(self):
         """A log may have its newest line first."""
@@ -224,7 +224,7 @@ class ResultChecker:
 
 
 def explain(folder):
-    """The logs in a folder, and the answer for them as JSON and as text."""
+    """Returns the logs in a folder, and the result for them as JSON and as text."""
     logs = sorted(str(file) for file in Path(folder).glob("*.log*"))
     result, text = (subprocess.run(["ringleader", "explain", *options, *logs], encoding="utf-8",
                                  stdin=subprocess.DEVNULL, capture_output=True).stdout
@@ -238,7 +238,7 @@ def main():
         logs, result, text = explain(folder)
         errors = ResultChecker(logs, result, text).errors() if result.get("system") else ["no answer"]
         problems += [f"{folder}: {one}" for one in errors]
-    print("\n".join(problems) or "each statement rests on its lines")
+    print("\n".join(problems) or "each statement is supported by its lines")
     return bool(problems)
 
 

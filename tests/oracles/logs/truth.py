@@ -1,10 +1,9 @@
 #!/usr/bin/env python3
-"""Holds what `ringleader explain` tells from the logs of real runs against the truth.
+"""Checks what `ringleader explain` reports from the logs of real runs against the ground truth.
 
-A run is a folder of logs, RUN, with RUN/truth.csv or with its trace in RUN.jsonl or RUN.jsonl.gz.
-Each is also read with logs left out or cut off.  Prints each false statement, and what the answer
-for the whole logs leaves out.  Exits with 1 if a statement about whole logs is false.  The program
-is $RINGLEADER, or the `ringleader` in PATH.
+A run is a folder of logs, RUN, with RUN/truth.csv or a trace in RUN.jsonl or RUN.jsonl.gz.  Each run is also checked
+with logs omitted or truncated.  Prints false statements, and omissions for complete logs.  Exits with 1 if a
+statement about complete logs is false.  Uses $RINGLEADER, or `ringleader` in PATH.
 """
 import argparse
 import gzip
@@ -27,7 +26,7 @@ PROGRAM = os.environ.get("RINGLEADER", "ringleader")
 SYSTEMS = Path(__file__).resolve().parents[3] / "src/adapters/logs"
 # The rules that read a system's logs, where they have another name.
 RULES_OF = {"valkey": "redis", "valkey-cluster": "redis-cluster"}
-# The groups that are not judged: the truth follows a stream or a queue.
+# The groups that are not checked: the truth follows a stream or a queue.
 OTHER_ELECTIONS = ("metadata", "RabbitMQ metadata store")
 KINDS = ("leaders", "overlaps")
 
@@ -37,7 +36,7 @@ def parse_options():
     add = parser.add_argument
     add("runs", nargs="*", metavar="RUN", help="a run, or a folder with runs at any depth")
     add("--record", metavar="FOLDER", type=Path,
-        help="test each installed system that has no runs there yet, and judge that folder")
+        help="test each installed system that has no runs there yet, and check that folder")
     add("--systems", nargs="+", metavar="NAME", help="record only these")
     add("--seeds", default="1..20", help="of the random faults (default: %(default)s)")
     add("--variant", metavar="PATTERN", default=".*", help="only these, such as without-A")
@@ -54,7 +53,7 @@ def readable_systems():
 
 
 def record_seed(system, folder, seed):
-    """Whether the system bears the faults does not matter.  If it is missing, `test` says so."""
+    """The verdict does not matter here.  `test` reports a system that is not installed."""
     subprocess.run([PROGRAM, "test", "-q", "--seed", str(seed), "--set", "shrink=no", "--force",
                     "--keep", folder, "--timeouts", "short", system])
     for logs in folder.glob(f"seed-{seed}-logs"):
@@ -92,7 +91,7 @@ def runs_in(path):
 
 
 def keep(trace, logs, place):
-    """Leaves out the events that the judge does not read, and what tells of this machine."""
+    """Drops the events that the checker does not read, and details of this machine."""
     files = {f"{place}/{name}.gz": lines for name, lines in logs.items()}
     files[f"{place}.jsonl.gz"] = [re.sub(r'"seq":\d+,', "", line) for line in needed_lines(trace)]
     place.mkdir(parents=True, exist_ok=True)
@@ -104,7 +103,7 @@ def keep(trace, logs, place):
 
 
 def run_explain(logs, run):
-    """The answer, or None if the logs are refused, or about another election."""
+    """Returns the result, or None if the logs are rejected or are about another election."""
     with tempfile.TemporaryDirectory() as folder:
         variants.write_logs(logs, folder)
         done = subprocess.run([PROGRAM, "explain", "--format", "json", folder],
@@ -124,7 +123,7 @@ def show_truth(run):
 
 
 def check_run(folder, run, options):
-    """Prints the complaints, and returns what is to be counted."""
+    """Prints the errors and returns the counts."""
     truth, logs, count = Truth(run), variants.read_logs(folder), Counter(runs=1)
     if options.keep:
         keep(traces_in(folder)[0], logs, options.keep)

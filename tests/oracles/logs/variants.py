@@ -1,5 +1,4 @@
-"""Logs as people have them.  `logs` maps each file's name to its lines, and the first letter of
-the name is the member."""
+"""Generates incomplete variants of logs.  `logs` maps file names to lines; a name's first letter is the member."""
 import os
 import random
 import re
@@ -32,7 +31,7 @@ def time_of_day(line):
 
 
 def split(lines, at):
-    """The lines before a time of day, and the rest."""
+    """Returns the lines before a time of day, and the rest."""
     for i, line in enumerate(lines):
         time = time_of_day(line)
         if time is not None and (time - at) % DAY_S < DAY_S / 2:
@@ -61,7 +60,7 @@ def beginning_late(logs, members, at):
 
 
 def variants_of(logs, run, seed):
-    """(name, logs) for the whole logs, and for each way to leave some out or to cut them."""
+    """Yields (name, logs) for the complete logs, and for each way to omit or truncate some."""
     rng, members = random.Random(f"{seed} {run.zero:.0f}"), members_of(logs)
     yield "whole", logs
     for member in members:

@@ -1,9 +1,9 @@
 #!/usr/bin/env python3
 # slow: a search without reductions.
-"""`ringleader test --only model -- PROGRAM` and plain_programs.py give the same verdict: on programs of the
-gallery, and on the random broken elections of tests/data/nodes/mistaken.c.
+"""Checks that `ringleader test --only model -- PROGRAM` and plain_programs.py give the same verdict, on example
+programs and on the random broken elections of tests/data/nodes/mistaken.c.
 
-AGREE_SEEDS=1..500 tries these random ones instead of a sample.
+AGREE_SEEDS=1..500 selects the seeds of the random elections.
 """
 import json
 import os
@@ -45,7 +45,7 @@ def check(arguments):
     search = json.loads(done.stdout)["runs"][0]
     if search["exit"] != 1 and (search["limit"] != "none" or search["states"] == 0):
         return search["reason"]
-    # The plain search does not ask whether any node leads.
+    # The plain search does not check whether any node leads.
     return "holds" if search.get("property", "recovery") == "recovery" else search["property"]
 
 
@@ -55,7 +55,7 @@ def compare_examples():
         if ALL or not line.startswith("+"):
             arguments = options + ["--", "python3", f"assets/nodes/{name}.py"]
             ours, plain = check(arguments), plain_programs.search(arguments)
-            tap_result(ours == plain == expected, f"{name} {' '.join(options)}: {ours}, plainly {plain}")
+            tap_result(ours == plain == expected, f"{name} {' '.join(options)}: {ours}, reference {plain}")
 
 
 def compare_random(program, seeds):
@@ -69,7 +69,7 @@ def compare_random(program, seeds):
         ours = check(arguments)
         # where a program exits, each search may meet something else first
         both_fail = {ours, plain} in ({"node-protocol", "election-safety"}, {"node-protocol", "vote-and-term"})
-        tap_result(ours == plain or both_fail, f"mistaken {seed} {configuration}: {ours}, plainly {plain}")
+        tap_result(ours == plain or both_fail, f"mistaken {seed} {configuration}: {ours}, reference {plain}")
 
 
 def main():

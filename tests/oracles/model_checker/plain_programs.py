@@ -1,13 +1,13 @@
 #!/usr/bin/env python3
-"""A plain search of node programs: a second opinion on `ringleader test --only model -- PROGRAM`.
+"""An unoptimized reference model checker for node programs, to cross-check `ringleader test --only model -- PROGRAM`.
 
-It was written from assets/manual/nodes.md and from what the model checker prints, without a look at
+It was written from assets/manual/nodes.md and from what the model checker prints, without reading
 src/runtime/program, and shares no code with it. No symmetry, no reduction, whole states are compared.
 
 Links are FIFO. One holds `channel` messages, and none twice in a row; more are lost, and so are
-those to a dead node. The first on a link may be lost, or arrive twice. A timer that runs may fire
-at any time. A node may be killed between two answers or between two lines of one, and revived at
-any time. A move to a term above `terms` is not followed. It judges election-safety (a term has one leader) and
+those to a node that is down. The first on a link may be lost, or arrive twice. A timer that runs may fire
+at any time. A node may be killed between two replies or between two lines of one, and revived at
+any time. A move to a term above `terms` is not followed. It checks election-safety (a term has one leader) and
 vote-and-term (a node's term never falls). A program that exits ends the search with node-protocol.
 
     plain_programs.py -n 3 --set terms=1 -- python3 raft.py
@@ -20,7 +20,7 @@ import subprocess
 import sys
 
 Node = collections.namedtuple("Node", "up incarnation stored memory timer role term")
-# links[a * n + b]: the bodies under way from a to b; leaders: every (term, node) that has led
+# links[a * n + b]: the bodies in flight from a to b; leaders: every (term, node) that has led
 State = collections.namedtuple("State", "nodes links leaders kills losses duplicates resigns")
 
 
@@ -41,7 +41,7 @@ class Search:
         self.options = options
         self.n = options.nodes
         self.names = [chr(ord("A") + i) for i in range(self.n)]
-        self.processes = {}  # the youngest of each node
+        self.processes = {}  # the latest of each node
 
     def exchange(self, i, sender, body, **more):
         line = dict(src=sender, dest=self.names[i], now_ms=0, seed=0, body=body, **more)
@@ -102,7 +102,7 @@ class Search:
         return state._replace(nodes=put(state.nodes, i, node), leaders=leaders)
 
     def performed(self, state, i, lines, may_crash=True):
-        """The states after each beginning of an answer and a crash, and after all of it."""
+        """Computes the states after a crash at each prefix of a reply, and after the whole reply."""
         term = lines[-1][1].get("term") or 0
         if (term if isinstance(term, int) else term[0]) > self.options.terms:
             return

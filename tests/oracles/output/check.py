@@ -1,15 +1,15 @@
 #!/usr/bin/env python3
-"""Holds what ringleader says against what its traces show.
+"""Checks ringleader's output against an independent reading of its traces.
 
-    tests/oracles/output/check.py                           a few runs of each kind, every surface
+    tests/oracles/output/check.py                           a few runs of each kind, all outputs
     tests/oracles/output/check.py --scale 100 --jobs 2      a hundred times as many
     tests/oracles/output/check.py --only incident built-in:17 fickle:1..50 redis-partition --keep /tmp/runs
 
-A surface is a module beside this file that is named in SURFACES.  Its function `check(run, world)` gets a runs.Run and
-its world.World.  It makes ringleader speak, and yields a text for each sentence that is false or that it does not know.
+Each name in OUTPUTS is a module in this folder.  Its `check(run, cluster)` takes a runs.Run and a cluster.Cluster,
+runs ringleader, and yields a message for each false or unknown sentence.
 
-The surfaces in COMMANDS play runs of their own, such as configurations:7.  Their `check(run, seed, read)` gets a Run without a
-trace, and the function that makes a World of a trace.
+The modules in COMMANDS execute their own runs, such as configurations:7.  Their `check(run, seed, read)` takes a Run
+without a trace, and a function that reads a trace into a Cluster.
 """
 import argparse
 import importlib
@@ -32,16 +32,16 @@ RUNS_AT_SCALE_1 = {"built-in": 8, "fickle": 6, "held": 1, "program": 1, "configu
 
 
 def expand(name):
-    """built-in:1..3 stands for three names."""
+    """Expands a seed range: built-in:1..3 gives three names."""
     kind, _, seeds = name.partition(":")
     first, dots, last = seeds.partition("..")
     return [f"{kind}:{seed}" for seed in range(int(first), int(last) + 1)] if dots else [name]
 
 
 def corrupted(trace):
-    """A copy of the trace in which A and B have changed places, so that most of what is said about it is false."""
+    """Returns a copy of the trace with A and B swapped, which makes most statements about it false."""
     header, rest = Path(trace).read_text("utf-8").split("\n", 1)
-    copy = Path(trace).with_name("spoiled.jsonl")
+    copy = Path(trace).with_name("corrupted.jsonl")
     copy.write_text(header + "\n" + re.sub(r"\b[AB]\b", lambda found: "AB"[found[0] == "A"], rest), "utf-8")
     return copy
 
@@ -78,12 +78,12 @@ def check_run(job):
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("names", nargs="*", help="the runs; by default some of each kind, and all recordings")
-    parser.add_argument("--only", action="append", metavar="SURFACE", help="check only this surface (repeatable)")
+    parser.add_argument("--only", action="append", metavar="OUTPUT", help="check only this output (repeatable)")
     parser.add_argument("--scale", type=int, default=1, help="how many times as many random runs")
     parser.add_argument("--jobs", type=int, default=1)
-    parser.add_argument("--most", type=int, default=20, help="how many complaints are printed")
-    parser.add_argument("--keep", metavar="FOLDER", help="keep the runs with a complaint there")
-    parser.add_argument("--spoil", action="store_true", help="test the checks: say which notice a falsified trace")
+    parser.add_argument("--most", type=int, default=20, help="maximum number of errors to print")
+    parser.add_argument("--keep", metavar="FOLDER", help="save the runs with errors there")
+    parser.add_argument("--corrupt", action="store_true", help="test the checks: report which ones detect a corrupted trace")
     options = parser.parse_args()
 
     patterns = options.names or [f"{kind}:1..{count * options.scale}" for kind, count in RUNS_AT_SCALE_1.items()]
@@ -93,13 +93,13 @@ def main():
         parent.mkdir(parents=True, exist_ok=True)
         if any(name.startswith(("fickle:", "held:", *COMMANDS)) for name in names):
             runs.compile_nodes(parent)
-        jobs = [(name, output_names, parent, bool(options.keep), options.spoil) for name in names
+        jobs = [(name, output_names, parent, bool(options.keep), options.corrupt) for name in names
                 if (output_names := outputs_of(name, options.only))]
         found = [text for texts in pool.imap(check_run, jobs) for text in texts]
 
-    if options.spoil:
+    if options.corrupt:
         for output_name in dict.fromkeys(output_name for _, output_names, *_ in jobs for output_name in output_names):
-            print(output_name, "notices" if any(re.match(rf"\S+ {output_name}: .*false", text) for text in found) else "is blind")
+            print(output_name, "detects it" if any(re.match(rf"\S+ {output_name}: .*false", text) for text in found) else "misses it")
         return 0
 
     for text in found[:options.most]:

@@ -1,16 +1,16 @@
-"""What was true at each moment of a trace.
+"""Reconstructs the cluster state at each point of a trace.
 
-This is a second opinion.  It is written from the definitions in the manual and in headers, and must
-never be made to agree with ringleader by copying from its sources.
+This is an independent implementation, written from the manual and the headers.  Never make it agree with ringleader
+by copying from ringleader's sources.
 
-    world = World("run.jsonl")
-    world.at(1_500_000).leaders()               after everything that happened up to that time
-    world.after(seq).node["B"].term             right after one event; before(seq): right before it
-    world.ever("0.419", lambda m: m.is_down("A"))   at some moment that is printed as 0.419 s
-    world.stretches(lambda m: len(m.leaders()) > 1)     [(from_us, until_us), ...]
-    world.of("command", "violation")            the events of these kinds, as the trace has them
+    cluster = Cluster("run.jsonl")
+    cluster.at(1_500_000).leaders()                      after all events up to that time
+    cluster.after(seq).node["B"].term                    just after one event; see also before(seq)
+    cluster.ever("0.419", lambda s: s.is_down("A"))      at some time that prints as 0.419 s
+    cluster.intervals(lambda s: len(s.leaders()) > 1)    [(from_us, until_us), ...]
+    cluster.of("command", "violation")                   the raw events of these kinds
 
-Times are microseconds, nodes are their names, and sets of nodes are frozensets.
+Times are microseconds, nodes are names, and sets of nodes are frozensets.
 """
 import bisect
 import gzip
@@ -31,11 +31,11 @@ Node = namedtuple(
         "status_since_us",
         "incarnation",  # how often it has started
         "role",  # "follower", "candidate" or "leader"; a node that is down is a follower
-        "word",  # its own word for the role, such as "starting"
+        "word",  # the reported role name, such as "starting"
         "role_since_us",
         "polling",  # built-in election: its last step was a pre-vote
         "term",  # None if it reports none; a pair is a tuple
-        "follows",  # whom it last named as the leader in this life, or None
+        "follows",  # the leader it last reported in this incarnation, or None
         "follows_since_us",
         "voted_for",  # built-in election: its last vote, which binds it until vote_until_us
         "vote_until_us",
@@ -82,7 +82,7 @@ def parse_command(event, names):
 
 
 def cuts_after(command, cuts, names):
-    """The directed links (from, to) that are cut after the command."""
+    """Returns the directed links (from, to) that are cut after the command."""
     links = {(a, b) for a in names for b in names if a != b}
     both_ways = {command.link, command.link[::-1]} if command.link else links
     if command.word == "partition":
@@ -105,7 +105,7 @@ def unplugged_after(command, unplugged):
 
 
 def offset_us(written):
-    """A step of a clock, such as "+1h" or "-1m30s"."""
+    """Parses a clock step, such as "+1h" or "-1m30s"."""
     units_us = {"us": 1, "ms": 1000, "s": 10 ** 6, "m": 60 * 10 ** 6, "h": 3600 * 10 ** 6, "d": 86400 * 10 ** 6}
     total_us = sum(round(float(count) * units_us[unit]) for count, unit in re.findall(r"([\d.]+)([a-z]+)", written))
     return -total_us if written.startswith("-") else total_us
@@ -120,7 +120,7 @@ class Snapshot:
         self.cluster, self.t_us, self.seq = cluster, t_us, seq
         self.node = node  # name -> Node
         self.cuts = cuts  # the directed links (from, to) that are cut
-        self.held = held  # those of them that keep their messages
+        self.held = held  # the cut links that hold their messages
         self.members = members  # whose votes count
 
     def moved(self, t_us, seq):
@@ -142,32 +142,32 @@ class Snapshot:
         return self.node[name].status == "down"
 
     def claimants(self):
-        """Who takes itself for the leader, even if it is paused or its lease is over."""
+        """Returns the nodes in the leader role, even if paused or with an expired lease."""
         return self.where(lambda node: node.role == "leader")
 
     def leaders(self):
-        """Who leads, paused or not: its lease, if it has one, is valid."""
+        """Returns the leaders, paused or not, whose lease (if any) is valid."""
         return self.where(lambda node: node.role == "leader" and self.t_us < (node.lease_until_us or 0))
 
     def acting(self):
-        """The leaders that can act."""
+        """Returns the leaders that can act."""
         return self.leaders() & self.running()
 
     def apart(self, names):
-        """Are some of these running nodes without a path between them?  None leads through a monitor or a proxy."""
+        """Returns true if some of these running nodes have no path between them.  Monitors and proxies do not relay."""
         relays = self.running() - self.cluster.of_kind("monitor", "proxy")
         return any(not names & self.running() <= self.side(name, relays) for name in names & self.running())
 
     def is_leader_conflict(self, names):
-        """Are these more leaders than there may be?"""
+        """Returns true if these are more leaders than allowed."""
         return self.apart(names) if self.cluster.has_many_leaders else len(names) > 1
 
     def commands(self, name, *words):
-        """Those so far that have named the node."""
+        """Returns the commands so far that name the node."""
         return [each for each in self.cluster.commands if each.seq <= self.seq and each.word in words and name in each.nodes]
 
     def clock_us(self, name):
-        """How far its wall clock is ahead."""
+        """Returns the offset of the node's wall clock."""
         ahead_us = 0
         for command in self.commands(name, "clock"):
             ahead_us = 0 if command.rest == ["resync"] else ahead_us + offset_us(command.rest[0])
@@ -178,7 +178,7 @@ class Snapshot:
                       (command for command in self.cluster.commands if command.seq <= self.seq), frozenset())
 
     def rules(self):
-        """The firewall rules in force, as pairs of a node and the words that follow the nodes in its command."""
+        """Returns the active firewall rules, as pairs of a node and the words that follow the nodes in its command."""
         rules = set()
         if not any(command.word == "block" for command in self.cluster.commands):
             return rules
@@ -202,18 +202,18 @@ class Snapshot:
                                      for node, words in self.rules() if node in (name, other))
 
     def is_wiped(self, name):
-        """Will its next life begin with an empty disk?"""
+        """Returns true if the node's next incarnation starts with an empty disk."""
         began = [event["seq"] for event in self.cluster.of("start", node=name) if event["seq"] <= self.seq]
         return any(command.seq > max(began, default=0) for command in self.commands(name, "wipe"))
 
     def component(self, name, which):
-        """What has become of a node's "manager" or "server": "is down", "hangs" or None."""
+        """Returns the state of a node's "manager" or "server": "is down", "hangs" or None."""
         changes = [event.get("change") for event in self.cluster.of(which, "start", "stop", node=name)
                    if event["seq"] <= self.seq and event.get("change") not in ("missed", "not_paused", "not_stopped")]
         return {"killed": "is down", "exited": "is down", "stopped": "is down", "paused": "hangs"}.get(changes[-1])
 
     def names(self, name):
-        """Whom the node takes for the leader, or None.  In the built-in election that ends with its vote."""
+        """Returns the node's known leader, or None.  In the built-in election, this expires with its vote."""
         node = self.node[name]
         if node.role == "leader":
             return name
@@ -222,7 +222,9 @@ class Snapshot:
         return node.follows
 
     def follows_winner(self, name, leader):
-        """Does the node follow one that has had a lease by now?  In the built-in election, it must be of the node's term."""
+        """Returns true if the node follows a node that has held a lease (in the built-in election, in the same
+        term).
+        """
         return self.names(name) == leader and any(
             lease["seq"] <= self.seq and (self.cluster.subject != "built-in" or lease["term"] == self.node[name].term)
             for lease in self.cluster.of("lease", node=leader))
@@ -234,12 +236,12 @@ class Snapshot:
         return (sender, receiver) not in self.cuts
 
     def neighbours(self, name):
-        """The node, and the running nodes with which it has a link that works in both directions."""
+        """Returns the node, and the running nodes with which it has a link that works in both directions."""
         return frozenset(other for other in self.running() | {name}
                          if self.reaches(name, other) and self.reaches(other, name))
 
     def side(self, name, among=None):
-        """The node, and those that it reaches over any path of two-way links within `among` (default: all)."""
+        """Returns the node, and those that it reaches over any path of two-way links within `among` (default: all)."""
         side, todo = {name}, [name]
         while todo:
             here = todo.pop()
@@ -256,7 +258,7 @@ class Snapshot:
         return frozenset(link for link in self.cuts if link[::-1] not in self.cuts)
 
     def voters(self):
-        """Whose votes count: the list that most nodes have reported, or the setting, or else the members."""
+        """Returns the voters: the list that most nodes have reported, or the setting, or else the members."""
         lists = {event["node"]: frozenset(event["voters"]) for event in self.cluster.of("voters") if event["seq"] <= self.seq}
         reported = [voters for voters in lists.values() if voters]
         if reported:
@@ -264,7 +266,7 @@ class Snapshot:
         return frozenset(self.cluster.header.get("voters") or self.members - self.cluster.of_kind("monitor", "proxy"))
 
     def quorum(self):
-        """How many votes of `members` a leader needs."""
+        """Returns how many votes of `members` a leader needs."""
         if self.cluster.subject == "built-in" and self.cluster.header["quorum"] == "none":
             return 1
         return len(self.voters()) // 2 + 1
@@ -282,7 +284,7 @@ def term_of(event):
 
 
 def node_after(node, event, built_in):
-    """The node after one of its own events."""
+    """Returns the node after one of its own events."""
     kind, now = event["event"], event["t_us"]
     if kind == "start":
         term = term_of(event) if built_in else node.term  # a program's term is in the trace only when it changes
@@ -344,7 +346,7 @@ def node_after_command(node, command, is_system):
 
 
 def window(printed):
-    """The first and last microsecond that are printed as these seconds, such as "0.419": digits are cut off."""
+    """Returns the first and last microsecond that truncate to these seconds, such as "0.419"."""
     whole, _, digits = printed.partition(".")
     first_us = int(whole) * 1_000_000 + int(digits.ljust(6, "0"))
     return first_us, first_us + 10 ** (6 - len(digits)) - 1
@@ -377,7 +379,7 @@ class Cluster:
         self._seqs = [snapshot.seq for snapshot in self._changes]
 
     def _replay(self):
-        """The moment after each event that changes something."""
+        """Computes the snapshot after each event that changes something."""
         now = Snapshot(self, 0, 0, dict.fromkeys(self.names, Node()), frozenset(), frozenset(), frozenset(self.names))
         changes, commands = [now], {command.seq: command for command in self.commands}
         severed = held = unplugged = frozenset()
@@ -418,13 +420,13 @@ class Cluster:
         return self.events[seq - self.events[0]["seq"]]
 
     def of(self, *kinds, node=None, from_us=0, until_us=FOREVER):
-        """The events of these kinds in their order; both times are included."""
+        """Returns the events of these kinds in order; both times are included."""
         found = [event for kind in kinds for event in self._by_kind.get(kind, ())
                  if from_us <= event["t_us"] <= until_us and node in (None, event.get("node"))]
         return sorted(found, key=lambda event: event["seq"]) if len(kinds) > 1 else found
 
     def events_at(self, printed, *kinds, node=None):
-        """The events of these kinds whose time is printed so."""
+        """Returns the events of these kinds with this printed time."""
         first_us, last_us = window(printed)
         return [event for event in self.between(first_us, last_us)
                 if event["event"] in kinds and node in (None, event.get("node"))]
@@ -436,7 +438,7 @@ class Cluster:
     def between(self, from_us, until_us):
         return self.events[bisect.bisect_left(self._times, from_us):bisect.bisect_right(self._times, until_us)]
 
-    # ---- moments ----
+    # ---- snapshots ----
 
     def _snapshot(self, t_us, seq):
         return self._changes[bisect.bisect_right(self._seqs, seq) - 1].moved(t_us, seq)
@@ -452,8 +454,9 @@ class Cluster:
         return self._snapshot(t_us, self.events[count - 1]["seq"] if count else 0)
 
     def during(self, from_us, until_us):
-        """Every state between two times, in order: the one before the events of from_us, the one after each event
-        that changes something, and the one at each time at which a lease or a vote expires."""
+        """Returns the snapshots between two times, in order: before the events at from_us, after each state change,
+        and at each expiry of a lease or vote.
+        """
         now = self.at(from_us - 1)
         now = now.moved(from_us, now.seq)
         yield now
@@ -470,17 +473,18 @@ class Cluster:
             yield now
 
     def ever(self, printed, test):
-        """Is the test true at some moment whose time is printed so?"""
+        """Returns true if `test` holds in some snapshot with this printed time."""
         return any(map(test, self.during(*window(printed))))
 
     @cached_property
     def instants(self):
-        """The last state of each instant at which something changes."""
+        """Returns the last state of each instant at which something changes."""
         return list({snapshot.t_us: snapshot for snapshot in self.during(0, self.end_us)}.values())
 
     def intervals(self, test):
-        """The longest stretches (from_us, until_us) in which the test is true.  One that lasts ends at end_us.
-        What is true only between two events of one instant does not count."""
+        """Returns the maximal intervals (from_us, until_us) in which `test` holds.  An open interval ends at end_us.
+        States between two events of one instant are ignored.
+        """
         found, since_us = [], None
         for snapshot in self.instants:
             holds = test(snapshot)
@@ -492,18 +496,18 @@ class Cluster:
         return found if since_us is None else found + [(since_us, self.end_us)]
 
     def since(self, t_us, test):
-        """Since when the test has been true at this time without a break; None if it is not true."""
+        """Returns the time since which `test` has held continuously, or None if it does not hold."""
         return next((begin for begin, end in self.intervals(test)
                      if begin <= t_us and (t_us < end or end == self.end_us)), None)
 
-    # ---- what added up ----
+    # ---- aggregates ----
 
     def overlaps(self):
-        """The stretches in which several nodes lead."""
+        """Returns the intervals in which several nodes lead."""
         return self.intervals(lambda snapshot: len(snapshot.leaders()) > 1)
 
     def elections(self):
-        """The `role` events with which a node begins to lead, or leads in a new term."""
+        """Returns the `role` events with which a node begins to lead, or leads in a new term."""
         def is_new(event):
             old = self.before(event["seq"]).node[event["node"]]
             return old.role != "leader" or old.term != term_of(event)

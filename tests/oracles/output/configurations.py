@@ -1,6 +1,4 @@
-"""`run --with`: its table, its entries in JSON, and its report.
-
-Each configuration is played again with each seed alone, for its trace."""
+"""Checks the table, JSON and report of `run --with`.  Each configuration is rerun with each seed to get its trace."""
 import json
 import re
 
@@ -13,11 +11,11 @@ from tap import summary_errors
 from verdict import REASONS, has_failed
 
 KEYS = {"failover": "failover_us", "downtime": "downtime_us", "split brain": "split_brain_us", "lost writes": "lost_writes"}
-STAYED, NOT_REACHED = -1, 1 << 61  # how a failover is ranked that was not needed, and one that was still waited for
+STAYED, NOT_REACHED = -1, 1 << 61  # Ranks of a failover that was not needed, and of one that never completed.
 
 
 def percentile(values, percent):
-    """Of two in the middle, the median is the worse."""
+    """With an even count, the median is the worse of the two middle values."""
     return sorted(values)[min(len(values) * percent // 100, len(values) - 1)]
 
 
@@ -71,7 +69,7 @@ def is_cell(trials, name, cell, percent):
 
 
 def shown(trials):
-    """The first with the worst verdict."""
+    """Finds the first trial with the worst verdict."""
     return min(trials, key=lambda trial: ["FAIL", "OPEN", "PASS"].index(trial.word))
 
 
@@ -88,7 +86,7 @@ def row_errors(trials, cells, percent):
 
 
 def table_errors(lines, table):
-    """The rows of the terminal or of the report, and the counts below them."""
+    """Checks the rows of the terminal or of the report, and the counts below them."""
     headings, labels = [], []
     for line in lines:
         label, *cells = re.split(r" \| |  +", line.strip("| "))
@@ -127,7 +125,7 @@ def report_errors(folder, table):
 
 
 def random_comparison(rng, seed):
-    """Returns a scenario, the settings of its configurations, and the words for the nodes."""
+    """Returns a scenario, the settings of its configurations, and the node arguments."""
     if seed % 2:
         settings = ["quorum=active", "quorum=majority", "quorum=none", "max-downtime=300ms", "hop=4ms", "break=" + rng.choice(runs.BROKEN_RULES)]
         return runs.scenario(rng, rng.choice([2, 3, 3, 4, 5]), False), rng.sample(settings, 2), []

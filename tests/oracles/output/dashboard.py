@@ -1,4 +1,4 @@
-"""The main page of the dashboard at random moments: status line, panels, headline, log, numbers and the sentence below."""
+"""Checks the dashboard's main page at random times: status line, panels, headline, log, metrics and bottom line."""
 import html
 import re
 
@@ -14,12 +14,12 @@ SIZES = ["200x64", "120x40", "80x24"]
 
 
 def shown_leaders(now):
-    """Of programs, a paused leader is shown only if no other leads."""
+    """For programs, a paused leader is shown only if no other leads."""
     return now.leaders() if now.cluster.subject == "built-in" else now.acting() or now.leaders()
 
 
 def age_us(now, test):
-    """For how long the test has been true."""
+    """Returns how long `test` has been true."""
     since_us = None
     for snapshot in now.cluster.during(0, now.t_us):
         since_us = None if not test(snapshot) else snapshot.t_us if since_us is None else since_us
@@ -297,7 +297,7 @@ class Panel:
         return names_exactly(names, nodes) and counts(self.now, some, members, nodes)
 
     def last(self, field):
-        """What its last report of a role said, in whichever life."""
+        """Returns a field of the node's last role report, in any incarnation."""
         return [event[field] for event in self.now.cluster.of("role", node=self.name, until_us=self.now.t_us)][-1:]
 
 
@@ -344,7 +344,7 @@ PANEL = Sentences(
 
 
 def extract_panels(rows):
-    """Yields the name, the role and the texts of each panel, and wipes it from the rows."""
+    """Yields the name, the role and the texts of each panel, and erases the panel from the rows."""
     for top, row in enumerate(rows):
         for head in re.finditer(r"╭[▸ ]\d ([A-J]) (?:(?:witness|monitor|arbiter|proxy) )?(?:\S )?([a-z -]*[a-z])\b ?([^╮╭]*)╮", "".join(row)):
             left, right = head.span()
@@ -361,15 +361,15 @@ def extract_panels(rows):
 
 
 def is_quoted(now, text):
-    """Is it a program's own reason, or a part of its error?"""
+    """Returns true if the text is a program's own reason, or part of its error."""
     return any(text in str(event.get("why", "")) + event.get("detail", "")
                for event in now.cluster.of("role", "follow", "lease", "error", until_us=now.t_us))
 
 
 def headline_errors(rows, now):
-    """The headline is the first block of centred lines.  The story below it has a check of its own."""
+    """The headline is the first block of centred lines.  incident.py checks the summary below it."""
     has_begun = False
-    labels = "|".join(map(re.escape, [*now.cluster.verdict["messages"], "•"]))  # of messages that pass by
+    labels = "|".join(map(re.escape, [*now.cluster.verdict["messages"], "•"]))  # labels of messages in flight
     for row in rows:
         middle = len(row) / 2
         texts = [found[0] for found in re.finditer(r"[^ │─╭╮╰╯]+(?: [^ │─╭╮╰╯]+)*", row)
@@ -384,7 +384,7 @@ def headline_errors(rows, now):
 
 
 def log_errors(screen, cluster):
-    """The page of events."""
+    """Checks the events page."""
     lines = re.findall(r"^\W*(\d+\.\d{3}) +\S (.*?)(?:  .*| ?│)?$", screen, flags=re.M)
     yield from require(lines, "a log", screen)
     for printed, text in lines:
@@ -423,7 +423,7 @@ def screen_errors(screen, columns, now):
 
 
 def format_errors(run, t_us):
-    """A screen has the same words in ANSI and SVG as in text."""
+    """A screen has the same text in ANSI and SVG as in text."""
     form = run.random.choice(["ans", "svg"])
     text, other = runs.screen(run, t_us), runs.screen(run, t_us, name=f"screen.{form}")
     other = re.sub(r"\x1b\[[\d;]*m", "", other) if form == "ans" else html.unescape("".join(re.findall(r"<text.*?</text>", other, flags=re.S)))
@@ -432,7 +432,7 @@ def format_errors(run, t_us):
 
 
 def check(run, cluster):
-    """Half of the moments are just after a change, since most of a run is calm."""
+    """Half of the sampled times follow a change, since a run is mostly steady."""
     changes_us = [event["t_us"] for event in cluster.of("command", "role", "violation")] or [0]
     for _ in range(MOMENTS_PER_RUN * (1 if run.words else 3)):
         t_us = run.random.choice([run.random.randint(0, cluster.end_us),

@@ -1,6 +1,7 @@
-"""The sentences for single events, which the narration, the dashboard's log and reports share.
+"""Checks the sentences for single events, shared by the narration, the dashboard's log and reports.
 
-A sentence is true if an event of its time says so, and the state of that moment bears it out."""
+A sentence is true if it matches an event at its time and the cluster state at that time.
+"""
 import re
 from collections import namedtuple
 
@@ -30,12 +31,12 @@ class ReportedEvent(namedtuple("ReportedEvent", "cluster event")):
         return self.event[field] - self.event["t_us"]
 
     def has_lasted(self, span, test):
-        """Has the test been true for just that long, so that this is the first moment beyond the limit?"""
+        """Returns true if `test` has been true for just longer than the limit."""
         return any(from_us < self.event["t_us"] <= until_us + 1 and matches_duration(span, self.event["t_us"] - 1 - from_us)
                    for from_us, until_us in self.cluster.intervals(test))
 
     def is_after_a_change(self, span):
-        """Is it just that long after something happened that may begin a time limit?"""
+        """Returns true if the given time has just passed since an event that can start a timeout."""
         now_us = self.event["t_us"] - 1
         return any(matches_duration(span, now_us - snapshot.t_us) for snapshot in self.cluster.instants)
 
@@ -50,7 +51,7 @@ def has_led(reported, node, term=None):
 
 
 def outage_began(metrics, printed, name, cause):
-    """An outage began at that time, and for that reason."""
+    """Returns true if an outage began at the given time for the given reason."""
     cluster = metrics.cluster
     if cause == "no write succeeded":
         return any(is_at(printed, from_us) for from_us, _ in metrics.write_outages())
@@ -168,13 +169,13 @@ VIOLATIONS = Sentences(
 
 
 def violation_errors(cluster):
-    """What the violations themselves say.  Every surface quotes it."""
+    """Checks the text of the violations, which every output quotes."""
     for event in cluster.violations:
         yield from VIOLATIONS.errors(event["detail"], ReportedEvent(cluster, event))
 
 
 def is_command(reported, text):
-    """`revive all` may be told by the nodes that it affects, and the other way round."""
+    """`revive all` may be described by the nodes that it affects, and vice versa."""
     if not reported.is_a("command"):
         return False
     command = next(command for command in reported.cluster.commands if command.seq == reported.event["seq"])
@@ -188,7 +189,7 @@ def is_command(reported, text):
 
 
 def described_by(event):
-    """The sentence for an event of an action, a manager, a server or fencing."""
+    """Returns the sentence for an event of an action, a manager, a server or fencing."""
     if event["event"] == "fence":
         whom = "itself" if event["by"] == event["node"] else event["node"]
         return f"{event['by']} " + (f"powers on {whom}" if event["action"] == "on" else f"fences {whom} ({event['action']})")
@@ -206,7 +207,7 @@ def described_by(event):
     return f"{told}: {event['line']}" if "line" in event else told
 
 
-# The words for an impact, and the commands of which one must have been given before it.
+# Each impact's text, and the commands of which one must precede it.
 IMPACTS = {
     "packets-dropped": (r"packets? dropped", "partition isolate cut unplug loss block"),
     "connections-reset": (r"connections? reset", "reset"),
@@ -305,7 +306,7 @@ EVENTS = Sentences(
 
 
 def event_errors(cluster, printed, text, table=EVENTS):
-    """The sentence must be true of some event whose time is printed so."""
+    """The sentence must be true of some event with this printed time."""
     verdicts = set()
     for event in cluster.between(*window(printed)):
         verdicts.add(text == event.get("detail") or table.verdict(text, ReportedEvent(cluster, event)))

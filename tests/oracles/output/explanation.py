@@ -1,4 +1,4 @@
-"""The times that `explain --at` gives for the role of a program, and for whom it follows."""
+"""Checks the times that `explain --at` prints for a program's role and leader."""
 import re
 
 import runs
@@ -6,7 +6,7 @@ from sentences import is_at, require
 
 
 def began_us(cluster, now, value_of):
-    """Since when the value has been what it is now."""
+    """Returns the time since which the value has been unchanged."""
     since_us = None
     for snapshot in cluster.during(0, now.t_us):
         since_us = None if value_of(snapshot) != value_of(now) else snapshot.t_us if since_us is None else since_us

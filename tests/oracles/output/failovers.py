@@ -1,4 +1,4 @@
-"""The failovers of a run, by the definition in include/core/trace/failovers.h."""
+"""Computes the failovers of a run, as defined in include/core/trace/failovers.h."""
 from collections import namedtuple
 
 from cluster import FOREVER
@@ -7,7 +7,7 @@ Failover = namedtuple("Failover", "is_by_fault length_us")
 
 
 def linked(snapshot, name):
-    """The node, and those with which its link works both ways, whether they run or not."""
+    """Returns the node and its peers with a two-way link, running or not."""
     return frozenset(other for other in snapshot.node if snapshot.reaches(name, other) and snapshot.reaches(other, name))
 
 
@@ -22,16 +22,16 @@ def is_behind_firewall(snapshot, name):
 
 
 class Leadership:
-    """What has happened to a leader since it took over."""
+    """The faults that have affected a leader since it took over."""
 
     def __init__(self, snapshot, name, is_left_over):
         self.name, self.grace_us = name, snapshot.cluster.header["timers_us"]["vote_timeout"]
         self.unlinked = frozenset() if is_left_over else frozenset(snapshot.node) - linked(snapshot, name)
         self.cut_us = {}  # the links that it has lost since, and when
         self.lost_us = None
-        self.fault = None  # (from_us, until_us) of the last one that struck it
+        self.fault = None  # (from_us, until_us) of the last one that affected it
         self.is_leaving = False
-        self.is_only_blocked = False  # firewall rules are all that has struck it
+        self.is_only_blocked = False  # affected only by firewall rules
         self.faulted_us = None  # the last fault of any kind
         self.follow(snapshot, None)
 
@@ -71,7 +71,7 @@ class Leadership:
         return not self.is_affected() and has_majority(now, self.name) and not has_majority(now, elected)
 
     def failover_to(self, now, successor):
-        """None for a second leader beside one to which nothing has happened."""
+        """Returns None for a second leader if the first is unaffected."""
         lost_us = now.t_us if self.lost_us is None else self.lost_us
         if self.fault and lost_us <= self.fault[1] + self.grace_us:
             found = Failover(True, now.t_us - self.fault[0])
@@ -84,7 +84,7 @@ class Leadership:
 
 
 def failovers(snapshots, can_commit):
-    """All of them, in order.  can_commit(moment) gives the leaders that serve."""
+    """Returns the failovers in order.  can_commit(snapshot) returns the serving leaders."""
     if snapshots and snapshots[0].cluster.has_many_leaders:
         return []
 

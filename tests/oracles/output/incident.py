@@ -1,8 +1,8 @@
-"""Holds the lines of a story against the trace: as `explain` has them in each form, as a failed run prints them, and as
-the dashboard shows them.
+"""Checks incident summaries against the trace: from `explain` in each format, from a failed run, and on the
+dashboard.
 
-It reads the sentences, not what ringleader says that they claim, and has one function for each.  It also asks whether
-the events that a line rests on are of the right kind, and whether every cause and every election has a line.
+Parses the printed sentences, with one function per sentence.  Also checks that each line is based on events of the
+right kind, and that every cause and election has a line.
 """
 import json
 import re
@@ -12,7 +12,7 @@ from metrics import Metrics
 from runs import ringleader, screen
 from cluster import FOREVER, offset_us, window
 
-TOGETHER_US = 100_000  # what one line tells of several nodes may have begun so much earlier
+TOGETHER_US = 100_000  # maximum time between the events that one line merges
 WHO = r"all|\d+ nodes|\d+|[A-J](?:,[A-J])+|[A-J](?:(?:, | and )[A-J])*"
 LINKS = r"[A-J][->][A-J](?:(?:, |,| and )[A-J][->][A-J])*"
 PARTS = {
@@ -26,7 +26,7 @@ SENTENCES = []
 
 
 def sentence(*patterns, based_on):
-    """Registers the check of these sentences.  It returns whether a Line is true."""
+    """Registers a function that returns whether a Line matching these patterns is true."""
     def register(test):
         for pattern in patterns:
             for name, part in PARTS.items():
@@ -46,7 +46,7 @@ def quotes(quoted, whole):
 
 
 def matches_printed(printed, us):
-    """Is "20 ms" or "1.50 s" this many microseconds, as far as it is printed?"""
+    """Returns true if a text such as "20 ms" or "1.50 s" equals `us` at its printed precision."""
     number, unit = printed.split()
     scale = {"us": 1, "ms": 1000, "s": 1_000_000}[unit]
     return abs(float(number) * scale - us) < scale / 10 ** len(number.partition(".")[2])
@@ -74,7 +74,7 @@ class Line:
         return any(map(test, self.snapshots()))
 
     def events(self, *kinds, node=None, since_us=0):
-        """Those at its time, or up to since_us before."""
+        """Returns the events at the line's time, or up to since_us earlier."""
         return self.cluster.of(*kinds, node=node, from_us=self.first_us - since_us, until_us=self.last_us)
 
     def commands(self, *words, since_us=0):
@@ -82,14 +82,14 @@ class Line:
                 if command.word in words and self.first_us - since_us <= command.t_us <= self.last_us]
 
     def names(self, nodes, who=None):
-        """Are all that the sentence names, or as many as it counts, among these nodes?"""
+        """Returns true if these nodes include all that the sentence names, or as many as it counts."""
         who = who or self.who
         if who[0].isdigit():
             return len(nodes) >= int(who.split()[0])
         return set(self.cluster.names if who == "all" else re.findall(r"\b[A-J]\b", who)) <= set(nodes)
 
     def became(self, kind, test, since_us=TOGETHER_US):
-        """Has each node just had such an event, the last one at the line's time, and is the test true of all?"""
+        """Returns true if each node has a recent event that passes `test`, the last one at the line's time."""
         def holds(snapshot):
             recent = {event["node"] for event in self.events(kind, since_us=since_us) if event["seq"] <= snapshot.seq}
             return self.names({name for name in recent if test(snapshot.node[name])})
@@ -113,7 +113,7 @@ class Line:
             for snapshot in map(self.cluster.before, seqs))
 
     def has_reason(self, event):
-        """The part AFTER is true of this event of a program."""
+        """The part AFTER is true of this program event."""
         if self.says is not None:
             return quotes(self.says, event.get("why", ""))
         if self.message is None and self.timer is None:
@@ -124,7 +124,7 @@ class Line:
         return bool(inputs) and (inputs[-1]["event"], inputs[-1].get("message"), inputs[-1].get("from")) == expected
 
     def directions(self):
-        """The directed links that the part LINKS names."""
+        """Returns the directed links that the part LINKS names."""
         found = re.findall(r"([A-J])([->])([A-J])", self.links)
         return {(a, b) for a, _, b in found} | {(b, a) for a, kind, b in found if kind == "-"}
 
@@ -241,7 +241,7 @@ def runs_a_command(line):
 
 
 def describes(line, kind):
-    """The sentence is that of such an event, which a narrow place may cut off."""
+    """The sentence matches such an event, possibly truncated."""
     return any(quotes(line.text, described_by(event)) for event in line.events(kind))
 
 
@@ -336,7 +336,7 @@ def link_plug_changes(line):
 
 
 def packets_of(command):
-    """What a command such as `block A port 80 inbound with B` is about, in the words of a story."""
+    """Returns the summary's description of the packets in a command such as `block A port 80 inbound with B`."""
     rule = re.fullmatch(r"\S+(?: [A-J])+(?: (port|vrrp|arp|icmp|multicast)( \d+)?)?(?: (inbound|outbound))?"
                         r"(?: reject)?( with(?: [A-J]| outside)+)?", command.text)
     kind, number, direction, peers = (part or "" for part in rule.groups())
@@ -355,7 +355,7 @@ def firewall_changes(line):
 
 @sentence(r"(?:(?:in|out)bound|port|traffic|VRRP|ARP|ICMP|multicast)\b.*…", based_on="command")
 def firewall_changes_in_brief(line):
-    """The end of the sentence is cut off."""
+    """The sentence is truncated."""
     return any(quotes(line.text, f"{packets_of(command)}{is_}{command.word}ed{on}{','.join(sorted(command.nodes))}")
                for command in line.commands("block", "unblock") for is_, on in ((" is ", " on "), (" ", ": ")))
 
@@ -367,7 +367,9 @@ def connections_are_reset(line):
 
 
 def changed_links(line, words, old_minus_new):
-    """For each command at the line's time, the directions that it and those just before it have changed for good."""
+    """Returns, for each command at the line's time, the directed links changed by it and the commands just before
+    it.
+    """
     given = line.commands(*words, since_us=TOGETHER_US)
     for last in (command for command in given if command.t_us >= line.first_us):
         for first in (command for command in given if command.seq <= last.seq):
@@ -382,7 +384,7 @@ def changed_links(line, words, old_minus_new):
 
 
 def of_instant(cluster, last):
-    """The commands of an instant up to this one, with no arrival of a message between them."""
+    """Returns the commands of an instant up to this one, with no arrival of a message between them."""
     arrivals = [event["seq"] for event in cluster.of("deliver", "drop", from_us=last.t_us, until_us=last.t_us) if event["seq"] < last.seq]
     return [command for command in cluster.commands if command.t_us == last.t_us and max(arrivals, default=-1) < command.seq <= last.seq]
 
@@ -416,7 +418,9 @@ ROUTE = (r"(?:(?P<way>to and from|to/from|to|from) NODE|from WHO to LIST|"
 
 
 def names_route(line, test):
-    """Is the part ROUTE true of the links that test(commands) returns, for some commands in a row of one instant?"""
+    """Returns true if ROUTE matches the links that test(commands) returns, for some consecutive commands of one
+    instant.
+    """
     def fits(links):
         if line.count:
             return len(pairs(links)) == int(line.count)
@@ -533,7 +537,7 @@ def is_list(line, nodes):
 
 @sentence("(?:the )?voters: LIST", based_on="")
 def are_the_voters(line):
-    """Whose list counts is the business of other tests; somebody must have said so."""
+    """Some node must have reported the list.  Other tests check whose list counts."""
     cluster = line.cluster
     lists = [cluster.header.get("voters")] + [event["voters"] for event in cluster.of("voters", until_us=line.last_us)]
     return any(is_list(line, nodes) for nodes in lists if nodes) or line.ever(
@@ -565,7 +569,7 @@ def heartbeat_finds_no_majority(line):
 
 
 def changes(line, test):
-    """Does the test, which was not true, become true at the line's time?"""
+    """Returns true if `test` changes from false to true at the line's time."""
     was = line.cluster.at(line.first_us - 1)
     truths = [test(was)] + [test(snapshot) for snapshot in line.snapshots()]
     return any(new and not old for old, new in zip(truths, truths[1:]))
@@ -585,7 +589,7 @@ def has_no_lease(line):
 
 
 def new_leases(line):
-    """The moments right after the node has got a valid lease, which it did not have before in this term."""
+    """Returns the snapshots just after the node gets its first valid lease of a term."""
     for event in line.events("lease", node=line.node):
         old, new = line.cluster.before(event["seq"]), line.cluster.after(event["seq"])
         earlier = [each for each in line.cluster.of("lease", node=line.node) if each["seq"] < event["seq"]]
@@ -741,12 +745,12 @@ def stops_answering(line):
     return any(event["role"] == "unknown" for event in ends_of_leadership(line))
 
 
-# ---- two leaders, and damage ----
+# ---- two leaders and data loss ----
 
 
 @sentence("WHO claim to lead(?: at the same time)?", based_on="lease")
 def claim_to_lead(line):
-    """The line has the time at which that began, or at which they ceased to be a split brain."""
+    """The line's time is when the overlap began, or when it stopped being a split brain."""
     is_change = line.events("lease", "resume", "command", "role", "stop", "pause", "start", "hang", "store", "voters")
     return bool(is_change) and line.ever(lambda snapshot: len(snapshot.leaders()) > 1 and line.names(snapshot.leaders()))
 
@@ -824,11 +828,11 @@ def is_violated(line):
                for event in line.cluster.violations)
 
 
-# ---- the places where a story is told ----
+# ---- outputs that contain a summary ----
 
 
 def sentence_error(cluster, text, first_us, last_us, events=()):
-    """Returns what is wrong with a sentence, or None."""
+    """Returns the error in a sentence, or None."""
     known = [(match, test, kinds) for pattern, test, kinds in SENTENCES if (match := pattern.fullmatch(text))]
     true = [kinds for match, test, kinds in known if test(Line(cluster, first_us, last_us, match))]
     if not true:
@@ -842,7 +846,7 @@ def sentence_error(cluster, text, first_us, last_us, events=()):
 
 
 def unreported_events(cluster, incident, until_us):
-    """The causes and the elections that no line rests on."""
+    """Finds the causes and elections that no line is based on."""
     told = {seq for step in incident for seq in step["events"]}
     must = cluster.of("start", "stop", "pause", "resume", "hang", "exec", "fence")
     fenced = {(event["node"], event["t_us"]) for event in cluster.of("fence")}
@@ -881,8 +885,9 @@ def check_whole(cluster, incident):
 
 
 def check_overlaps(cluster, incident):
-    """Whenever two begin to lead at once, a line says so at that time.  Polled roles must overlap for a while,
-    and a split brain that the clients prove meanwhile is told instead."""
+    """Each overlap of two leaders needs a line at its start.  Polled roles must overlap for a while, and a split
+    brain that clients prove in the meantime is reported instead.
+    """
     is_polled = cluster.subject == "system"
     grace_us = 600_000 if is_polled else 0
     for from_us, until_us in cluster.intervals(lambda snapshot: snapshot.is_leader_conflict(snapshot.acting() if is_polled else snapshot.leaders())):
@@ -894,7 +899,7 @@ def check_overlaps(cluster, incident):
 
 
 def check_failure(run, cluster):
-    """The story that a failed run prints has true lines, and the causes of its first failure."""
+    """The summary of a failed run must be true and include the causes of the first failure."""
     for printed, text in re.findall(r"(?m)^ {6} *(\d+\.\d{3}) s  (.*)$", run.output.partition("\nFAIL  ")[2] or ""):
         yield sentence_error(cluster, text, *window(printed))
 
@@ -906,14 +911,16 @@ def check_failure(run, cluster):
 
 
 def rounded_window(printed):
-    """The first and last microsecond that are rounded to this time."""
+    """Returns the first and last microsecond that are rounded to this time."""
     first_us, last_us = window(printed)
     half_us = (last_us + 1 - first_us) // 2
     return max(0, first_us - half_us), last_us - half_us
 
 
 def check_dashboard(run, cluster, incident):
-    """Its times count from the beginning of the incident, which it does not show: some such beginning must fit."""
+    """The dashboard's times are relative to the start of the incident, which is not shown, so some start time must
+    match.
+    """
     at_us = run.random.randrange(cluster.end_us + 1)
     size = run.random.choice(["80x24", "120x40", "100x30"])
     shown = screen(run, at_us, size)

@@ -1,6 +1,7 @@
-"""The four numbers by their definitions in include/core/trace/summary.h, and the words for them.
+"""Computes the metrics defined in include/core/trace/summary.h, and checks their text.
 
-Where a definition leaves room, a number is a range (least, most)."""
+Where a definition is ambiguous, a metric is a range (minimum, maximum).
+"""
 import functools
 import itertools
 
@@ -14,7 +15,7 @@ WRITE_LAG_US = 1_500_000  # by then an acknowledged write is in the trace
 
 
 def supporters(snapshot, leader):
-    """The running nodes that have a working link with the leader, and know no later term."""
+    """Returns the running nodes that have a working link with the leader, and know no later term."""
     term = snapshot.node[leader].term
     return frozenset(name for name in snapshot.neighbours(leader) & snapshot.running()
                      if (snapshot.node[name].term or 0) <= (term or 0))
@@ -34,7 +35,7 @@ def must_commit(snapshot):
 
 @functools.lru_cache(1)
 def no_majority_from_us(cluster):
-    """From when on a program may be taken to need no majority: a minority has elected a leader."""
+    """Returns the time from which a program is assumed to need no majority, because a minority elected a leader."""
     for event in cluster.elections():
         snapshot = cluster.after(event["seq"])
         if len(snapshot.side(event["node"], snapshot.running()) & snapshot.voters()) < snapshot.quorum():
@@ -57,7 +58,7 @@ def joined(spans, gap_us=0):
 
 
 def without(spans, losses):
-    """The parts of these spans that none of these events has found lost."""
+    """Returns the parts of the spans that none of the events reports as lost."""
     for event in losses:
         spans = [part for from_us, until_us in spans
                  for part in ((from_us, min(until_us, event["from_us"] - 1)),
@@ -66,7 +67,7 @@ def without(spans, losses):
 
 
 class Metrics:
-    """The numbers from the start of a run until now_us."""
+    """The metrics from the start of a run until now_us."""
 
     def __init__(self, cluster, now_us):
         self.cluster, self.now_us = cluster, now_us
@@ -91,7 +92,7 @@ class Metrics:
         return sum(until_us - from_us for from_us, until_us in self.intervals(test))
 
     def longest_us(self, test):
-        """The longest time without any break, even one of no length."""
+        """Returns the longest time without any break, even one of no length."""
         longest_us, since_us = 0, None
         for snapshot, end_us in zip(self.snapshots, [snapshot.t_us for snapshot in self.snapshots[1:]] + [self.now_us]):
             holds = self.first_us is not None and snapshot.t_us >= self.first_us and test(snapshot)
@@ -104,7 +105,9 @@ class Metrics:
                        for event in self.cluster.of(kind, node=node, until_us=self.now_us)], WRITE_GAP_US)
 
     def leading(self, node, since_us=0):
-        """Its writing, with the pauses in which neither a command nor a change of leaders can have deposed it."""
+        """Returns the node's write intervals, joined across gaps in which no command or leader change can have
+        deposed it.
+        """
         changes_us = [command.t_us for command in self.cluster.commands if command.word not in ("note", "read")]
         changes_us += [now.t_us for before, now in zip(self.snapshots, self.snapshots[1:]) if before.acting() != now.acting()]
         spans, pauses = self.writing("acknowledged", node), []
@@ -115,13 +118,13 @@ class Metrics:
         return joined(spans + pauses)
 
     def durable_by_client(self, client):
-        """When the client beside this node, or the one that is "outside", had writes that last."""
+        """Returns the intervals with durable writes of the node's client, or of the "outside" client."""
         events = [event for event in self.cluster.of("served", until_us=self.now_us) if (event["node"] or "outside") == client]
         spans = joined([(event["from_us"], event["until_us"]) for event in events if not event.get("lost")], WRITE_GAP_US)
         return without(spans, [event for event in events if event.get("lost")])
 
     def write_outages(self, client=None):
-        """The gaps between the writes that last; the one at the end may be no more than a lag."""
+        """Returns the gaps between durable writes.  The final gap may be mere lag."""
         if client or self.cluster.header.get("outside_client"):
             saved = self.durable_by_client(client or "outside")
         else:
@@ -131,7 +134,7 @@ class Metrics:
         return [(before[1], after[0]) for before, after in zip(saved, saved[1:])]
 
     def stale_reads(self):
-        """How many there were, and the event with the longest stretch of them."""
+        """Returns the number of stale reads, and the event with the longest interval."""
         events = self.cluster.of("stale", until_us=self.now_us)
         longest = max(events, key=lambda event: event["until_us"] - event["from_us"], default=None)
         return sum(event["count"] for event in events), longest
@@ -151,7 +154,7 @@ class Metrics:
         return self.total_us(lambda snapshot: snapshot.is_leader_conflict(snapshot.acting()))
 
     def primaries_split(self):
-        """The stretches in which two primaries that are apart both write, but for the first moments after a fault."""
+        """Returns the intervals in which two disconnected primaries both write, except just after a fault."""
         faults_us = [command.t_us for command in self.cluster.commands if command.word not in ("note", "read")]
         found = []
         for one, other in itertools.combinations(self.cluster.names, 2):
@@ -177,23 +180,25 @@ class Metrics:
         return total_us, total_us + len(both)
 
     def leaders(self):
-        """All who have led."""
+        """Returns the nodes that have led."""
         return frozenset(name for snapshot in self.snapshots for name in snapshot.acting())
 
     @functools.cached_property
     def failovers(self):
-        """The list of them, for each of the two readings of who can commit."""
+        """Returns the failovers for each of the two interpretations of who can commit."""
         return [failovers(self.snapshots, can_commit) for can_commit in (must_commit, may_commit)]
 
     def failovers_us(self):
-        """The failover time by each reading, or None: the longest, and one after a fault before any other."""
+        """Returns the longest failover time for each interpretation, or None.  Failovers after a fault take
+        precedence.
+        """
         return {max(found).length_us if found else None for found in self.failovers}
 
     def is_failover(self, text):
         return any(matches_duration(text, us) if text != "0 s" else us == 0 for us in self.failovers_us())
 
     def is_split(self, can_commit=may_commit):
-        """Right now.  With clients, the writes decide."""
+        """Refers to the current time.  With clients, the writes decide."""
         now = self.cluster.at(self.now_us)
         return now.is_leader_conflict(can_commit(now))
 
@@ -205,7 +210,7 @@ class Metrics:
         return any(event["property"] == "S2" and event["t_us"] < before_us for event in self.cluster.violations)
 
     def claimants(self):
-        """All who have said that they lead, if only for an instant."""
+        """Returns the nodes that have reported leadership, even for an instant."""
         return {event["node"] for event in self.cluster.of("role", until_us=self.now_us) if event["role"] == "leader"}
 
     def is_certainly_down(self):
@@ -221,7 +226,7 @@ class Metrics:
         return self.first_us is not None and not must_commit(now)
 
     def has_waited(self, text):
-        """The leader is lost, and that or a fault happened so long ago."""
+        """Returns true if the leader is lost, and the loss or a fault happened the given time ago."""
         times_us = {snapshot.t_us for snapshot in self.snapshots} | {command.t_us for command in self.cluster.commands}
         return self.leader_is_lost() and any(matches_duration(text, self.now_us - t_us) for t_us in times_us)
 

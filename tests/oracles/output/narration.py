@@ -1,4 +1,4 @@
-"""The lines that `run` prints while it plays, which `explain -vv` prints for a trace."""
+"""Checks the lines that `run` prints during a run, and `explain -vv` for a trace."""
 import re
 
 import runs
@@ -30,7 +30,7 @@ QUOTES = Sentences(
 
 
 def order_errors(lines):
-    """A node is called the leader only after it has said so itself."""
+    """A node is called the leader only after it has reported that role."""
     winners = set()
     for printed, text in lines:
         if winner := re.match(r'Node (.): "I am (?:the leader|a primary)', text):

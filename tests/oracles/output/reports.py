@@ -1,4 +1,4 @@
-"""The reports of `run` and `explain`, in Markdown and in HTML: verdict, numbers, tables and timelines."""
+"""Checks the Markdown and HTML reports of `run` and `explain`: verdict, metrics, tables and timelines."""
 import html
 import re
 
@@ -26,7 +26,7 @@ def is_cut_cleanly(snapshot):
                                      for name in snapshot.node for other in snapshot.node)
 
 
-# The words of the legend, the character in Markdown, and when it is true of a lane.
+# Legend text, Markdown character, and the predicate for a lane.
 LANE_STATES = [
     ("leader", "█", lambda m, name: name in may_commit(m)),
     ("claims to lead, but cannot act", "▒", lambda m, name: name in m.claimants() - must_commit(m)),
@@ -49,7 +49,7 @@ BY_GLYPH = {glyph: test for _, glyph, test in LANE_STATES}
 
 
 def band_errors(title, metrics):
-    """The title of a band in HTML.  It must be true from its beginning to its end."""
+    """Checks the title of an HTML band, which must be true throughout the band."""
     name, words, term, sides, begin, end = re.fullmatch(
         r"(?:(\w): )?(.*?)(?:, term (\d+))?(?:: ([A-J |]+))?, from ([\d.]+) s to ([\d.]+) s", title).groups()
     from_us, until_us = window(begin)[1] + 1, window(end)[0] - 1
@@ -61,7 +61,7 @@ def band_errors(title, metrics):
 
 
 def ascii_timeline_errors(sketch, from_us, until_us, cluster):
-    """A timeline in Markdown.  Each character must be true at some moment of its time, or of its neighbours'."""
+    """Checks a Markdown timeline.  Each character must be true at some time in its own or an adjacent column."""
     columns = len(re.search(r"^ {14}([─┬]+)$", sketch, flags=re.M)[1])
     width_us = (until_us - from_us) / columns
     for name, cells in re.findall(r"^[ -] +([A-J]|network|downtime|split brain) (.*)", sketch, flags=re.M):
@@ -84,13 +84,13 @@ def ascii_timeline_errors(sketch, from_us, until_us, cluster):
         yield from require(int(rate) <= WRITES_PER_CLIENT * clients, f"up to {rate} writes a second")
 
 
-# The words for what a command did to its nodes, and the event that each of them must then have.
+# The text for each effect of a command, and the event that each affected node must have.
 EFFECTS = {"stopped at once": "stop", "lost power": "stop", "started again": "start", "paused": "pause", "continued": "resume"}
 EFFECT_EVENTS = {"kill": "stop", "revive": "start", "pause": "pause", "resume": "resume"}
 
 
 def effect_errors(printed, text, effect, cluster):
-    """What a command did."""
+    """Checks the description of a command's effect."""
     first_us, last_us = window(printed)
     word, _, names = text.partition(" ")
     is_later = "before-write" in text or "mid-answer" in text or cluster.subject == "system"
@@ -136,12 +136,12 @@ PARAGRAPHS = Sentences(
 
 
 def plain_text(text):
-    """Markdown without its markup and its blocks of code."""
+    """Strips markup and code blocks."""
     return html.unescape(re.sub(r"\*\*|</?sub>|\\(?=[^\w\s|\\])", "", re.sub(r"```.*?```", "", text, flags=re.S)))
 
 
 def with_headings(text):
-    """Gives the tables of a run, where they are only a part of a report, the headings that they have in its own."""
+    """Rewrites the headings of a run embedded in a larger report to those of a standalone report."""
     return text.replace("| Time | Command", "# What was done\n| Time | Command").replace("| Time | What", "# Story\n| Time | What")
 
 
@@ -191,7 +191,7 @@ def html_errors(text, markdown, metrics):
 
 
 def row_errors(text, markdown, beginning=""):
-    """Both formats are made of one document, so the words of the rows that begin so must be in both."""
+    """Both formats come from one document, so these rows must have the same text in both."""
     words = re.sub(r"\W", "", html.unescape(re.sub(r"<[^>]*>", "", text)))
     for row in re.findall(rf"^\| {beginning}.*", markdown, flags=re.M):
         for cell in row.split(" | "):

@@ -1,6 +1,7 @@
-"""Traces to hold sentences against: random runs in the simulator, and recordings of real systems.
+"""Provides the traces to check: random simulator runs, and recordings of real systems.
 
-A run has a name from which it can be made again: built-in:7, fickle:7, held:7, program:7, or the name of a recording.
+A run's name seeds its random generator, and so reproduces it: built-in:7, fickle:7 (a random election program, see
+fickle.c), held:7 (the same with held links) or program:7.  Any other name is a recording.
 """
 import functools
 import gzip
@@ -31,28 +32,29 @@ def ringleader(*words, cwd=None, stdin=""):
 
 
 def screen(run, t_us, size="80x24", name="-"):
-    """Returns the dashboard at this moment of the trace, as it is written to a file of this name."""
+    """Returns the dashboard at this time of the trace, as it is written to a file of this name."""
     done = ringleader(run.trace, "--at", f"{t_us}us", "--size", size, "--no-terminal", "--keys", "-", stdin=f"screen {name}\n", cwd=run.folder)
     return done.stdout if name == "-" else (run.folder / name).read_text("utf-8")
 
 
 class Run:
-    """A trace in a folder of its own.  `words` is the command that played it, and `output` what that printed;
-    both are None for a recording."""
+    """A trace in its own folder.  `words` is the command line and `output` its output; both are None for a
+    recording.
+    """
 
     def __init__(self, name, folder):
         self.name, self.folder = name, Path(folder)
         self.trace = str(self.folder / "run.jsonl")
         self.words = self.output = self.exit_code = None
-        self.random = random.Random(name)  # for checks that choose, say, a moment to look at
+        self.random = random.Random(name)  # for checks that sample, such as a time to inspect
 
     def rerun(self, *options):
-        """Plays the same run with further options, such as --format junit.  Not for recordings."""
+        """Repeats the run with further options, such as --format junit.  Not for recordings."""
         return ringleader(self.words[0], *options, *self.words[1:], cwd=self.folder)
 
     @functools.cached_property
     def result(self):
-        """What --format json says about the run.  Its `t_us` is when it ended, which may be after its last event."""
+        """Returns the run's JSON result.  Its `t_us` is when it ended, which may be after its last event."""
         return json.loads(self.rerun("--format", "json").stdout)["runs"][0]
 
     def execute(self, scenario, words):
@@ -82,7 +84,7 @@ def partition(rng, names):
 
 
 def fault(rng, names, of_programs):
-    """A statement, and the one that undoes it or None."""
+    """Returns a random fault statement, and the one that undoes it or None."""
     who, (one, other) = some_nodes(rng, names), rng.sample(names, 2)
     link = rng.choice(["", f" {one} > {other}"])
     choices = [
@@ -117,7 +119,7 @@ def fault(rng, names, of_programs):
 
 
 def fault_or_hold(rng, names, of_programs):
-    """The same, but half of them hold links.  Some repairs cut or hold a link again at once."""
+    """Like fault(), but half of the faults hold links.  Some repairs immediately cut or hold a link again."""
     if rng.random() < 0.5:
         return fault(rng, names, of_programs)
 

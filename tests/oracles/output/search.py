@@ -1,4 +1,4 @@
-"""`test --only random`: its failure as text, as JSON and in its report, and the situations that it has seen."""
+"""Checks `test --only random`: the failure as text, JSON and report, and the situations covered."""
 import json
 import re
 from pathlib import Path
@@ -16,7 +16,7 @@ TABLE = (Path(__file__).resolve().parents[3] / "src/bench/faults/sometimes.h").r
 
 
 def random_options(rng, seed):
-    """Options with which most runs fail, and not all at once."""
+    """Returns options with which most runs fail, but not immediately."""
     if seed % 3 == 0:
         return ["-n", "2..4", "--max-downtime", rng.choice(["200ms", "500ms", "1s"])], ["--", "../fickle", seed]
     words = ["-n", rng.choice(["3", "2..5"]), "--quorum", rng.choice(["active", "majority", "majority", "none"])]
@@ -25,7 +25,7 @@ def random_options(rng, seed):
 
 
 def situation_errors(bits, trace, read):
-    """The run that was counted has ended at its violation, and the one that is kept may go on."""
+    """The run that was counted has ended at its violation, and the saved run may continue."""
     whole, cut = read(trace), trace.with_name("cut.jsonl")
     cut.write_text("".join(trace.read_text("utf-8").splitlines(True)[:whole.violations[0]["seq"] + 1]), "utf-8")
     part = read(cut)

@@ -1,4 +1,4 @@
-"""Tables of the sentences that a surface may say, and how to read the numbers and names in them."""
+"""Sentence tables, and parsers for the numbers and node names in sentences."""
 import re
 
 from cluster import window
@@ -15,15 +15,16 @@ SHORTHANDS = {
 
 
 class Sentences:
-    """Rows of a pattern and a test.  A pattern is a regular expression with SHORTHANDS.  The test gets what the
-    sentence is about, and then the pattern's groups.  TRUE stands for a sentence that claims nothing about the run."""
+    """A table of (pattern, test) rows.  A pattern is a regular expression with SHORTHANDS.  The test receives the
+    sentence's context and the pattern's groups.  TRUE marks a sentence that asserts nothing about the run.
+    """
 
     def __init__(self, *rows):
         self.rows = [(re.compile(re.sub(r"<\w+>", lambda found: SHORTHANDS[found[0]], pattern)), test)
                      for pattern, test in rows]
 
     def verdict(self, text, about):
-        """True or False, or None for a sentence that is not known."""
+        """Returns whether the sentence is true, or None if it is unknown."""
         verdicts = [bool(test(about, *found.groups())) for pattern, test in self.rows
                     for found in [pattern.fullmatch(text)] if found]
         return verdicts[0] if verdicts else None
@@ -48,7 +49,7 @@ def nodes_in(text):
 
 
 def names_exactly(text, nodes):
-    """Does the text name just these nodes?  Many may be given by their number."""
+    """Returns true if the text names exactly these nodes, or gives their count."""
     counted = re.fullmatch(r"(\d+) nodes", text)
     return int(counted[1]) == len(nodes) if counted else nodes_in(text) == frozenset(nodes)
 
@@ -63,7 +64,7 @@ def number(text):
 
 
 def span_range(text):
-    """The least and most microseconds that may be shown so, rounded or cut off."""
+    """Returns the range of microseconds that round or truncate to the text."""
     below, digits, unit = re.fullmatch(r"(<?)([\d.]+) ?(\w+)", text).groups()
     unit_us = {"ms": 1000, "s": 1_000_000, "min": 60_000_000}[unit]
     step_us, us = unit_us // 10 ** len(digits.partition(".")[2]), round(float(digits) * unit_us)
@@ -71,7 +72,7 @@ def span_range(text):
 
 
 def matches_duration(text, least_us, most_us=None):
-    """Can the text stand for this duration, or for one in this range?"""
+    """Returns true if the text can represent this duration, or one in this range."""
     low_us, high_us = span_range(text)
     return least_us is not None and least_us < high_us and low_us <= (least_us if most_us is None else most_us)
 

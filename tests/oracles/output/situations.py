@@ -1,14 +1,16 @@
-"""The situations that `test` looks out for, by their words.  Each test says whether a run has had it."""
+"""Predicates for the situations that `test` tracks, keyed by their description."""
 from collections import Counter
 
 
 def takeovers(cluster):
-    """The elections that ringleader counts: the first lease of each time in office.  A leader that raises its term stays."""
+    """Returns the elections that ringleader counts: the first lease of each leadership.  Raising the term does not
+    count.
+    """
     return [event for event in cluster.of("lease") if cluster.before(event["seq"]).node[event["node"]].lease_until_us is None]
 
 
 def at_some(kind, test):
-    """The test gets the moment before an event, the name of its node, and the event."""
+    """`test` receives the snapshot before an event, the event's node, and the event."""
     return lambda cluster: any(test(cluster.before(event["seq"]), event.get("node"), event) for event in cluster.of(kind))
 
 
@@ -30,7 +32,7 @@ def expires_in_minority(now, name, event):
 
 
 def outlasts_one_way_cuts(now, name, _):
-    """It led when links were last cut or healed, and has done so for longer than a lease since."""
+    """Returns true if a leader has led for longer than a lease since links were last cut or healed."""
     if not now.one_way_cuts():
         return False
     last = [command for command in now.cluster.commands if command.seq <= now.seq and command.word in ("cut", "hold", "partition", "isolate", "heal")][-1]

@@ -1,4 +1,4 @@
-"""The verdict of `run` and `explain` as TAP."""
+"""Checks the verdict of `run` and `explain` as TAP."""
 import json
 import re
 
@@ -11,7 +11,7 @@ TEST = re.compile(r"TAP version 13\n1\.\.1\n(?:# under test: .*\n)?(ok|not ok) 1
 
 
 def summary_errors(summary, metrics):
-    """The four numbers for machines.  None is "not measured"."""
+    """Checks the machine-readable metrics.  None means "not measured"."""
     for key, (least_us, most_us) in ("downtime_us", metrics.downtime()), ("split_brain_us", metrics.split_brain()):
         may_be_missing = metrics.first_us is None or metrics.cluster.subject == "system"
         yield from require(may_be_missing if summary[key] is None else least_us <= summary[key] <= most_us, f"{key}: {summary[key]}", metrics)

@@ -1,4 +1,4 @@
-"""The verdict of `run` and `explain`, as text, JSON and JUnit."""
+"""Checks the verdict of `run` and `explain`, as text, JSON and JUnit."""
 import itertools
 import json
 import re
@@ -30,7 +30,7 @@ def expectations(metrics, met):
 
 
 def unmet_lines(cluster):
-    """A fault that finds no node has such an event, too, but fails nothing."""
+    """A fault that matches no node also has such an event, but is not a failure."""
     return [event["line"] for event in cluster.of("expect") if not event["met"] and not event.get("unplayed")]
 
 
@@ -69,7 +69,7 @@ def are_the_stale_reads(metrics, count, span, client, server, began):
             matches_duration(began, longest["from_us"]) and (not span or matches_duration(span, longest["until_us"] - longest["from_us"])))
 
 
-# What verdicts and reports say about each client.  A report begins the sentence with a capital, and adds another.
+# The sentences about each client.  A report begins the sentence with a capital, and adds another.
 OF_CLIENTS = (
     (r"[Dd]owntime of each client: (.*?)(?:\. A .*)?",
      are_the_downtimes),
@@ -139,7 +139,7 @@ def is_the_setup(metrics, seed, count, printed):
 
 
 DETAILS = Sentences(
-    (r" *\d+\.\d{3} s  .*| *\(.* left out: .*\)", TRUE),  # the story has a check of its own
+    (r" *\d+\.\d{3} s  .*| *\(.* left out: .*\)", TRUE),  # incident.py checks the summary
     (r"trace of .*?(?:, seed (\d+))?: <count> nodes, <time>", is_the_setup),
     (r"(?:\S+:\d+:1: )?violated at <time>: (.*?)(?: \(trace line <count>\))?", is_violation),
     (r"\S+:<count>:\d+: failed at <time>: .*",
@@ -179,7 +179,7 @@ def line_errors(lines, metrics):
 
 
 def term_errors(metrics):
-    """What must fail by the rules for roles and terms, however they were reported."""
+    """Checks that violations of the rules for roles and terms are reported."""
     cluster = metrics.cluster
     if cluster.subject not in ("program", "system") or cluster.has_many_leaders:
         return

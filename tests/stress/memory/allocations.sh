@@ -1,7 +1,7 @@
 #!/bin/bash
 # deep: more failing allocations, and not only in the commands that read or write a trace.
-# Every allocation of every command may fail: then the program says so and exits with 4, or nobody
-# notices.  Each command is played for each place at which it allocates (fail.c, beside).
+# Injects allocation failures at each call site of each command (see fail.c).  The program must either report
+# the failure and exit with 4, or be unaffected.
 set -u
 [ -z "${ALL:-}" ] || export MEMORY_VISITS=${MEMORY_VISITS:-3}
 [ -z "${SAN:-}" ] || { echo "1..0 # SKIP a sanitizer allocates itself"; exit 0; }
@@ -25,7 +25,7 @@ printf 'pass 500ms\nkey W K\npass 1s\ntype ":restart"\nkey Enter\npass 100ms\n' 
 mkdir -p night/a && echo 'leader  I lead as {me}' > own.logs && : > night/notes.md
 printf 'Mar  5 07:08:0%s h x[1]: I lead as a\n' 3 2 > night/a/x.log && printf 'no end' >> night/a/x.log
 
-# a node that sends, stores, and can begin anew; A leads
+# A node program that sends, stores and restarts from its memory.  A is the leader.
 cat > node.sh << 'NODE'
 while read -r line; do
     case $line in *'"init"'*) echo '{"dest":"ringleader","body":{"type":"init_ok"}}' ;; esac
@@ -54,7 +54,7 @@ run_command() { # NUMBER COMMAND
     echo "$verdict $1 - ${2//$traces\//}"
 }
 
-# Those that keep a failure or have programs as nodes come last, and are played side by side.
+# Commands that save a failure or run node programs come last and run in parallel.
 count=0
 while read -r command; do
     [[ -n ${ALL:-} || $command == *.jsonl* && $command != *--keep* ]] || continue

@@ -1,9 +1,8 @@
 #!/usr/bin/env python3
-"""How soon results come, beside a build of an earlier commit. It needs a quiet machine.
+"""Compares the time to results with a build of an earlier commit.  Needs an idle machine.
 
-Both builds run the same commands in turn, with the default timeouts of the system under test.
-
-The environment can narrow it down: PARTS='events etcd lock redis'
+Both builds run the same commands sequentially, with the default timeouts of the system under test.
+Select parts with PARTS='events etcd lock redis'.
 """
 import os
 import re
@@ -32,7 +31,7 @@ def build_baseline():
 
 
 class Survey:
-    """Runs a survey into a pipe, and has the times of its first row and of its end."""
+    """Runs a survey into a pipe, and records the times of its first row and of its end."""
 
     def __init__(self, program, *words):
         began_s = time.monotonic()

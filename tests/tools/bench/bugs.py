@@ -1,13 +1,13 @@
 #!/usr/bin/env python3
-"""How soon `test` finds the mistakes of tests/data/bugs, and other broken programs and rules.
+"""How soon `test` finds the bugs in tests/data/bugs, and other broken programs and rules.
 
-A search is timed from its start until it has told its first violation, without shrinking that. The
+A search is timed from its start until it reports its first violation, without shrinking. The
 time is the CPU time of ringleader and of all node processes. A search that has used CAP_S is ended,
 and counts as CAP_S. Each is made once for each of five ranges of seeds.
 
-The environment can narrow it down:
-    PARTS='raft paxos-lease zab store-lock others rules'    MISTAKES='one another'    RANGES=5
-    JOBS=2 searches side by side (default: one per core)
+Environment variables:
+    PARTS='raft paxos-lease zab store-lock others rules'    BUGS='one another'    RANGES=5
+    JOBS=2 parallel searches (default: one per core)
 """
 import glob
 import json
@@ -46,7 +46,7 @@ def bugs_of(folder):
 
 
 def other_programs():
-    """The broken programs of the gallery and of the tests."""
+    """The broken programs among the examples and the test data."""
     return {
         "forgetful": ["--", "forgetful"],
         "forgets-its-vote": ["--", "forgets-its-vote"],
@@ -68,7 +68,7 @@ def broken_rules():
     listed = subprocess.check_output([RINGLEADER, "__complete", "ringleader test --break "], text=True)
     names = [line.split()[0] for line in listed.splitlines()]
 
-    # The list of rules says what more it takes to find some of them.
+    # `list rules` gives the extra options needed to find some of them.
     rules = subprocess.check_output([RINGLEADER, "list", "rules"], text=True)
     more = dict(re.findall(r"^ *(\S+)\s+(--only .*(?:\n {20,}.*)*)", rules, flags=re.M))
     return {name: ["--break", name, *more.get(name, "").split()] for name in names if name != "none"}
@@ -104,7 +104,7 @@ def run(command):
                 os.kill(child.pid, signal.SIGINT)
                 is_ended = True
             time.sleep(0.1)
-        child.returncode = 0  # It has been waited for.
+        child.returncode = 0  # The process has been reaped.
 
         out.seek(0)
         return json.load(out), usage.ru_utime + usage.ru_stime
@@ -124,7 +124,7 @@ def search(arguments, nth_range):
     if not failed or spent_s > CAP_S:
         return CAP_S, None
 
-    # A program that breaks the node protocol has not shown its mistake, unless that is a crash.
+    # A program that breaks the node protocol has not revealed its bug, unless the bug is a crash.
     is_crash = "node protocol:" in json.dumps(failed) or "not repeatable" in failed["reason"]
     if is_crash and arguments[-1] not in CRASHES:
         return CAP_S, None
@@ -147,8 +147,8 @@ def count_found(results):
 
 
 def measure(pool, part, bugs):
-    """Prints a row for each mistake, and one for all."""
-    expected = os.environ.get("MISTAKES", "").split() or bugs
+    """Prints a row for each bug, and a total."""
+    expected = os.environ.get("BUGS", "").split() or bugs
     ranges = range(int(os.environ.get("RANGES", 5)))
     pending = {name: [pool.submit(search, arguments, i) for i in ranges]
                for name, arguments in bugs.items() if name in expected}

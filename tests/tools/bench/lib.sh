@@ -1,4 +1,4 @@
-# What the scripts beside this share.
+# Helpers for the benchmark scripts.
 # shellcheck shell=bash
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT

@@ -1,12 +1,10 @@
 #!/bin/bash
-# `explain` beside grep, and beside ripgrep where that is installed, on the same files: the CPU time
-# of the whole process.
+# Compares the CPU time of `explain` with grep, and with ripgrep if installed, on the same files.
 #
-# Their task is what a person without `explain` does first: print each line that has one of the usual
-# words of an election, in any case.  Like `explain`, they must read every byte and look for several
-# texts at once.  Unlike it, they read no time stamps and put no story together, so they are a floor
-# and no rival.  They get their fastest setting for this: plain strings, the C locale, one thread.
-# All three write to a file, because GNU grep stops at the first match if it writes to /dev/null.
+# They print every line with a common election keyword, ignoring case.  Like `explain`, they read every byte and
+# search for several strings, but they do not parse timestamps or analyze anything, so they are a lower bound.
+# They run in their fastest mode: fixed strings, C locale, one thread.  All three write to a file, because GNU
+# grep stops at the first match when writing to /dev/null.
 set -u
 . tests/tools/bench/lib.sh
 export LC_ALL=C

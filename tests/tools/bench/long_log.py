@@ -2,7 +2,7 @@
 """long_log.py KIND SERIES BYTES FOLDER: long logs made from one of tests/data/logs/series.
 
 The kinds are
-    quiet      before the series, the lines that no rule fits, repeated on many days
+    quiet      before the series, the lines that no rule matches, repeated on many days
     busy       after the series, warnings and routine lines of member A, at an uneven pace
     elections  the whole series, repeated on many days
 """
@@ -63,7 +63,7 @@ answers = {}
 
 
 def is_quiet(line):
-    """Does no rule fit the line?  Of lines that differ only in their numbers, one is asked for."""
+    """Returns true if no rule matches the line.  Lines that differ only in numbers are checked once."""
     shape = re.sub(r"[\da-f]*\d[\da-f]*", "0", line)
     if shape not in answers:
         command = [PROGRAM, "explain", "--line=" + line.rstrip()]
@@ -79,7 +79,7 @@ def day_of(text):
 
 
 def on_earlier_days(text, day, count):
-    """Yields the text, which is from that day, as of each of the `count` days before it."""
+    """Yields copies of the text, redated to each of the `count` days before its own day."""
     for back in range(count, 0, -1):
         moved = text
         for form in DATE_FORMATS:

@@ -1,6 +1,6 @@
 #!/bin/bash
-# The model checker with one job and with two, beside what bounds it: random inserts into a plain
-# table of as many fingerprints.
+# Measures the model checker with one and two jobs, against its upper bound: random inserts of as many
+# fingerprints into a plain hash table.
 set -eu
 . tests/tools/bench/lib.sh
 bounds=(-n 3 --quorum majority --set kills=1,losses=1,partitions=1)
