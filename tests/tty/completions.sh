@@ -31,16 +31,16 @@ export HOME=$folder/home
 # without that last folder fish would begin by reading every man page of the machine
 mkdir -p "$HOME/.config/fish" "$folder/work" "$HOME"/{.local/share,.cache}/fish/generated_completions
 # `all` is already built: it is the program under test.
-env -u MAKEFLAGS -u MAKELEVEL make -s -o all install PREFIX="$HOME/.local" BUILD="${BUILD:-build/gcc}" > "$folder/said" 2>&1
+env -u MAKEFLAGS -u MAKELEVEL make -s -o all install PREFIX="$HOME/.local" BUILD="${BUILD:-build/gcc}" > "$folder/output" 2>&1
 tap_result $? 'it is installed'
-sed 's/^/# /' "$folder/said"
+sed 's/^/# /' "$folder/output"
 export PATH=$HOME/.local/bin:$PATH
 cd "$folder/work" || exit 2
 touch my-trace.jsonl
 printf '#!/bin/sh\n' > my-node && chmod +x my-node
 
 echo ". /usr/share/bash-completion/bash_completion; PS1='\$ '" > "$HOME/bash"
-printf '%s\n' "PS1='$ '" "$(grep -o 'fpath+=.*' "$folder/said")" 'autoload -U compinit && compinit -u' > "$HOME/.zshrc"
+printf '%s\n' "PS1='$ '" "$(grep -o 'fpath+=.*' "$folder/output")" 'autoload -U compinit && compinit -u' > "$HOME/.zshrc"
 printf '%s\n' 'set -g fish_autosuggestion_enabled 0; set -g fish_greeting' "function fish_prompt; echo '$ '; end" > "$HOME/.config/fish/config.fish"
 
 for shell in bash zsh fish; do

@@ -22,10 +22,10 @@ for session in xterm-256color screen linux vt100 ansi; do
     tap_result $? "$session: the script runs"
     still changes
     tm send-keys -t "$session" C-l
-    still anew
-    diff changes anew
+    still redrawn
+    diff changes redrawn
     tap_result $? "$session: a full redraw gives the same screen"
-    ! grep -q $'\x1b\\[[0-9;]*40m' anew
+    ! grep -q $'\x1b\\[[0-9;]*40m' redrawn
     tap_result $? "$session: the background is the terminal's own"
     tm send-keys -t "$session" q
     within 20 pane_is '#{pane_current_command} #{scroll_region_upper}-#{scroll_region_lower}' 'sleep 0-39'
@@ -48,8 +48,8 @@ for key in '?' Escape e Escape Tab; do
 done
 still changes
 tm send-keys -t foreign C-l
-still anew
-grep -q '我是领导者' anew && diff changes anew
+still redrawn
+grep -q '我是领导者' redrawn && diff changes anew
 tap_result $? "foreign: a full redraw gives the same screen"
 
 # Stop the terminal until the output exceeds the pty buffer.
@@ -67,8 +67,8 @@ tm send-keys -t stopped ' ' && see STOPPED
 tap_result $? "stopped: it goes on when the terminal does"
 still changes
 tm send-keys -t stopped C-l
-still anew
-diff changes anew
+still redrawn
+diff changes redrawn
 tap_result $? "stopped: a full redraw gives the same screen"
 
 cat > keys << 'K'

@@ -320,7 +320,8 @@ static const struct fixed_lines by_kind[EVENT_COUNT] = {
     [EVENT_VIOLATION] = { .what_if =
                               "with a quorum, no broken rule and clocks within the allowed drift, "
                               "the model checker finds no such case",
-                          .see = "ringleader list properties; tests/oracles/model_checker/README.md" },
+                          .see = "ringleader list properties; "
+                                 "tests/oracles/model_checker/README.md" },
     [EVENT_CLOCK] = { "no rule applies: the whole process was suspended",
                       "that time is left out of the cluster's clock, so that no lease expires "
                       "because of it",

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""A node that reports the role that a scenario sends it: `tell B {"type":"say","role":"broken"}`.
+"""A node that reports the role that it receives from a scenario: `tell B {"type":"say","role":"broken"}`.
 
 With "for_ms" it is a follower again after that time.  At first A leads and the others follow it,
 without terms or leases.  Options: `mute` names no leader, and `broken` has B begin each incarnation in that role.

@@ -175,7 +175,7 @@ class ResultChecker:
         self.check_quote(statement["last_line"])
         before, after = (timestamps_at(*place(statement[key]), "2000") for key in ("first_line", "last_line"))
         require(any(abs(a - b - statement["back_s"]) < ROUNDING_S for a in before for b in after),
-                "the stamps do not run backwards by that much")
+                "the timestamps do not run backwards by that much")
 
     # ---- the whole result
 

@@ -114,7 +114,7 @@ def offset_us(written):
 class Snapshot:
     """The cluster at the time t_us, after the event `seq`."""
 
-    __slots__ = ("world", "t_us", "seq", "node", "cuts", "held", "members")
+    __slots__ = ("cluster", "t_us", "seq", "node", "cuts", "held", "members")
 
     def __init__(self, cluster, t_us, seq, node, cuts, held, members):
         self.cluster, self.t_us, self.seq = cluster, t_us, seq

@@ -98,8 +98,8 @@ def table_errors(lines, table):
         elif label.startswith("worst of"):
             yield from require(label == f"worst of {len(table[labels[-1]])}", label, table)
             yield from row_errors(table[labels[-1]], dict(zip(headings, cells)), 100)
-        elif told := re.match(r"(\w+) +(\S+): (\d+ passed, \d+ failed)", line):
-            yield from require((told[1], told[3]) == (shown(table[told[2]]).word, counts(table[told[2]])), line, table)
+        elif match := re.match(r"(\w+) +(\S+): (\d+ passed, \d+ failed)", line):
+            yield from require((match[1], match[3]) == (shown(table[match[2]]).word, counts(table[match[2]])), line, table)
 
     yield from require(labels == list(table), "the rows", labels)
 

@@ -196,15 +196,15 @@ def described_by(event):
     if event["event"] == "action":
         stage = {"began": "begins", "done": "is done", "failed": f"fails with status {event.get('status')}", "timed_out": "times out",
                  "interrupted": "is interrupted", "not_run": "cannot run"}[event["stage"]]
-        told = f"`{event['name']}` on {event['node']} {stage}"
+        description = f"`{event['name']}` on {event['node']} {stage}"
     else:
         count = f" ({event['processes']} processes)" if event.get("processes", 0) > 1 else ""
         change = {"killed": "is killed" + count, "missed": "cannot be killed", "started": "starts again",
                   "paused": "is paused" + count, "not_paused": "cannot be paused", "resumed": "resumes",
                   "stopped": "has shut down" + count, "not_stopped": "cannot be shut down",
                   "exited": f"exits by itself with status {event.get('status', 0)}"}[event["change"]]
-        told = f"{event['node']}'s {event['event']} {change}"
-    return f"{told}: {event['line']}" if "line" in event else told
+        description = f"{event['node']}'s {event['event']} {change}"
+    return f"{description}: {event['line']}" if "line" in event else description
 
 
 # Each impact's text, and the commands of which one must precede it.

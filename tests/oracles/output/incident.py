@@ -847,7 +847,7 @@ def sentence_error(cluster, text, first_us, last_us, events=()):
 
 def unreported_events(cluster, incident, until_us):
     """Finds the causes and elections that no line is based on."""
-    told = {seq for step in incident for seq in step["events"]}
+    covered = {seq for step in incident for seq in step["events"]}
     must = cluster.of("start", "stop", "pause", "resume", "hang", "exec", "fence")
     fenced = {(event["node"], event["t_us"]) for event in cluster.of("fence")}
     must = [event for event in must if event["event"] != "stop" or (event["node"], event["t_us"]) not in fenced]
@@ -867,7 +867,7 @@ def unreported_events(cluster, incident, until_us):
 
     # A line that joins very many events names only some of them.
     full = [step["t_us"] for step in incident if len(step["events"]) >= 12]
-    return [event for event in must if event["seq"] not in told and event["t_us"] < until_us and
+    return [event for event in must if event["seq"] not in covered and event["t_us"] < until_us and
             not any(0 <= t_us - event["t_us"] <= TOGETHER_US for t_us in full) and
             (event["event"] != "start" or event["revived"] or until_us == FOREVER)]
 
@@ -881,7 +881,7 @@ def check_whole(cluster, incident):
 
     if [step["t_us"] for step in incident] != sorted(step["t_us"] for step in incident):
         yield "the lines are not in the order of time"
-    yield from (f"no line tells {event}" for event in unreported_events(cluster, incident, FOREVER))
+    yield from (f"no line reports {event}" for event in unreported_events(cluster, incident, FOREVER))
 
 
 def check_overlaps(cluster, incident):
@@ -895,7 +895,7 @@ def check_overlaps(cluster, incident):
         is_sent = earlier and earlier[-1]["claim"] != "leads"
         is_proven = any(step["claim"] == "split-brain" and from_us < step["t_us"] <= from_us + grace_us for step in incident)
         if until_us - from_us > grace_us and not is_sent and not is_proven:
-            yield f"no line tells that several nodes lead from {from_us} us on"
+            yield f"no line reports that several nodes lead from {from_us} us on"
 
 
 def check_failure(run, cluster):
@@ -906,7 +906,7 @@ def check_failure(run, cluster):
     outcome = json.loads(ringleader("explain", "-q", run.trace, "--format", "json").stdout)["runs"][0]
     failures = [event for event in cluster.of("expect", "violation") if event.get("met") is False or event.get("expected") is False]
     if outcome["exit"] == 1 and failures and outcome["story_left_out"] == 0:
-        yield from (f"a failure's story lacks {event}" for event in unreported_events(cluster, outcome["story"], failures[0]["t_us"])
+        yield from (f"the summary of a failure omits {event}" for event in unreported_events(cluster, outcome["story"], failures[0]["t_us"])
                     if event["event"] != "lease")
 
 

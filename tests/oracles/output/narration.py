@@ -43,12 +43,12 @@ def check(run, cluster):
     yield from violation_errors(cluster)
 
     output = run.output or runs.ringleader("explain", "-vv", run.trace).stdout
-    told = re.split(r"^(?:PASS|FAIL|OPEN|CUT|ERROR) ", output, flags=re.M)[0]
-    lines = re.findall(r"^ *(\d+\.\d{3}) s  (?:--- )?(.*)", told, flags=re.M)
+    narration = re.split(r"^(?:PASS|FAIL|OPEN|CUT|ERROR) ", output, flags=re.M)[0]
+    lines = re.findall(r"^ *(\d+\.\d{3}) s  (?:--- )?(.*)", narration, flags=re.M)
     for printed, text in lines:
         is_quote = text.startswith(("Node ", "ok ", "FAILED "))
         yield from event_errors(cluster, printed, text, *[QUOTES] * is_quote)
 
     yield from order_errors(lines)
     if sum(text.startswith("VIOLATION") for _, text in lines) != len(cluster.violations):
-        yield "false: not every violation is told"
+        yield "false: not every violation is printed"

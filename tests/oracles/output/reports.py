@@ -94,9 +94,9 @@ def effect_errors(printed, text, effect, cluster):
     first_us, last_us = window(printed)
     word, _, names = text.partition(" ")
     is_later = "before-write" in text or "mid-answer" in text or cluster.subject == "system"
-    told = re.match(rf"([A-J]\b.*?) ({'|'.join(EFFECTS)})", effect)
-    for name in nodes_in(told[1]) if told else ():
-        found = cluster.of(EFFECTS[told[2]], node=name, from_us=first_us, until_us=cluster.end_us if is_later else last_us)
+    match = re.match(rf"([A-J]\b.*?) ({'|'.join(EFFECTS)})", effect)
+    for name in nodes_in(match[1]) if match else ():
+        found = cluster.of(EFFECTS[match[2]], node=name, from_us=first_us, until_us=cluster.end_us if is_later else last_us)
         yield from require(found, effect, printed)
     if effect == "This had no effect." and word in EFFECT_EVENTS:
         alike = [event for event in cluster.events_at(printed, "command") if event["text"].startswith(word)]

@@ -253,7 +253,7 @@ def check(run, cluster):
         yield from junit_errors(runs.ringleader("explain", "--format", "junit", run.trace).stdout, recorded)
         return
 
-    played = Metrics(cluster, run.result["t_us"])
-    yield from text_errors(run.output, played)
-    yield from json_errors(run.result, played)
-    yield from junit_errors(run.rerun("--format", "junit").stdout, played)
+    run_metrics = Metrics(cluster, run.result["t_us"])
+    yield from text_errors(run.output, run_metrics)
+    yield from json_errors(run.result, run_metrics)
+    yield from junit_errors(run.rerun("--format", "junit").stdout, run_metrics)
