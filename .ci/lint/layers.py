@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
-"""The design of src/README.md: who may use whom, by includes and by the objects' symbols; which
-headers lie in include/; who may see a library; and what the dashboard's folders do not speak of."""
+"""Enforces the layering in src/README.md: dependencies between folders (by includes and symbols), which headers
+belong in include/, which files may use each library, and which terms the dashboard's folders must not mention.
+"""
 import glob
 import os
 import platform
@@ -120,7 +121,7 @@ def own_includes(text):
     return re.findall(r'^#include "(.*)"', text, re.M)
 
 
-def wrong_includes(path, text):
+def include_errors(path, text):
     name = name_of(path)
     for header in own_includes(text):
         if not may_use(name, header):
@@ -134,7 +135,7 @@ def wrong_includes(path, text):
             yield f"{path} does no I/O, and may not include <{header}>"
 
 
-def wrong_words(path, text):
+def word_errors(path, text):
     folder = top_folder(name_of(path))
     for number, line in enumerate(text.splitlines(), 1):
         if folder in DASHBOARD.split() and (found := WORDS_OF_SYSTEMS.search(line)):
@@ -143,7 +144,7 @@ def wrong_words(path, text):
             yield f"{path}:{number}: `{found[0]}` belongs to src/web"
 
 
-def wrong_names(path, text):
+def name_errors(path, text):
     code = re.sub(r"/\*.*?\*/", "", text, flags=re.S)
     for name, files in RESERVED_NAMES.items():
         if re.search(rf"\b{name}\b", code) and not re.fullmatch(files, name_of(path)):
@@ -151,7 +152,7 @@ def wrong_names(path, text):
 
 
 def misplaced_headers(texts):
-    """A header lies in include/ if another top folder includes it, itself or through a header."""
+    """Yields misplaced headers.  A header belongs in include/ if another top folder includes it, even indirectly."""
     includes = {name_of(path): own_includes(text) for path, text in texts.items()}
     waiting = [header for name, headers in includes.items() for header in headers
                if top_folder(header) != top_folder(name)]
@@ -168,8 +169,8 @@ def misplaced_headers(texts):
             yield f"{path} belongs in {place}/"
 
 
-def wrong_symbols(paths):
-    """Objects have other symbols under a sanitizer, and off Linux."""
+def symbol_errors(paths):
+    """Yields forbidden symbol dependencies.  Skipped with sanitizers and off Linux, where symbols differ."""
     if os.environ.get("SAN") or platform.system() != "Linux":
         return
 
@@ -190,12 +191,12 @@ def wrong_symbols(paths):
 def main():
     paths = sorted(glob.glob("src/**/*.[ch]", recursive=True) + glob.glob("include/**/*.h", recursive=True))
     texts = {path: open(path, encoding="utf-8").read() for path in paths}
-    found = [*misplaced_headers(texts), *wrong_symbols(paths)]
+    found = [*misplaced_headers(texts), *symbol_errors(paths)]
     for path, text in texts.items():
-        found += [*wrong_includes(path, text), *wrong_words(path, text), *wrong_names(path, text)]
+        found += [*include_errors(path, text), *word_errors(path, text), *name_errors(path, text)]
 
-    for mistake in found:
-        print(mistake)
+    for problem in found:
+        print(problem)
     return 1 if found else 0
 
 

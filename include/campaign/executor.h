@@ -1,5 +1,5 @@
 /* The interface for executing a campaign's runs in parallel.  Both implementations are in
- * bench/pool. */
+ * harness/worker_pool. */
 #pragma once
 
 #include <stdatomic.h>

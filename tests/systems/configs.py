@@ -38,7 +38,7 @@ def configured(name, *words, files=()):
 
 def head_values(system, key):
     """Returns the values of the adapter's `# KEY: VALUE` header lines."""
-    lines = description.head(system).splitlines()
+    lines = description.header(system).splitlines()
     return [line.removeprefix(f"# {key}: ") for line in lines if line.startswith(f"# {key}: ")]
 
 

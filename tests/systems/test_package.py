@@ -27,7 +27,7 @@ HERE = Path(__file__).parent
 class AllSystems(unittest.TestCase):
     def test_each_action_is_called_by_a_play(self):
         called = set()
-        for play in HERE.glob("plays/*.ring"):
+        for play in HERE.glob("integration/*.ring"):
             text = play.read_text()
             actions = BUILT_IN[re.search(r" (?:--|--store) '?([a-z-]+)", text)[1]].actions()
             called |= {actions[name] for name in re.findall(r"^\S+ +call (\S+)", text, re.M)}
@@ -40,8 +40,8 @@ class AllSystems(unittest.TestCase):
     def test_each_has_help_and_a_subclass(self):
         self.assertEqual(len(BUILT_IN), 20)
         for kind in BUILT_IN.values():
-            self.assertIn("Options", description.help_text(kind()))
-            exec(description.subclass(kind()), {"__name__": "mine"})
+            self.assertIn("Options", usage.help_text(kind()))
+            exec(usage.subclass(kind()), {"__name__": "mine"})
 
     def test_a_file_for_another_system_gives_no_traceback(self):
         texts = {path.name: path.read_text() for path in DATA.glob("configs/*")}

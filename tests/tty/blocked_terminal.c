@@ -1,5 +1,5 @@
 /* Tests that a terminal that accepts no output (a hung connection, a stopped window) blocks nothing
- * else.  The test stops reading and checks the trace.  painted.sh checks that the screen is correct
+ * else.  The test stops reading and checks the trace.  redraw.sh checks that the screen is correct
  * afterwards. */
 #include <fcntl.h>
 #include <signal.h>

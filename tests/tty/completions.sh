@@ -1,7 +1,7 @@
 #!/bin/bash
 # no sanitizer: it mostly runs other programs.
-# Goal: bash, zsh and fish find what `make install` left, and complete with it whatever can stand on a
-# line.  Method: tmux is the terminal; somebody types, and presses Tab.
+# Checks that bash, zsh and fish find the completions from `make install`, and complete every kind of argument.
+# Types into tmux and presses Tab.
 set -u
 cd "$(dirname "$0")/../.." || exit 2
 command -v lowdown > /dev/null || { echo '1..0 # SKIP `make install` needs lowdown'; exit 0; }
@@ -12,11 +12,11 @@ tm() { tmux -L "ringleader-$$" -f /dev/null "$@"; }
 trap 'tm kill-server 2> /dev/null; rm -rf "$folder"' EXIT
 number=0 failed=0
 
-claim() { # STATUS TEXT
+tap_result() { # STATUS TEXT
     number=$((number + 1))
     if [ "$1" -eq 0 ]; then echo "ok $number - $2"; else echo "not ok $number - $2"; failed=1; fi
 }
-shows() { # SHELL LINE: the last line is this one, within twenty seconds
+shows() { # SHELL LINE: waits up to 20 s for the last line to be LINE
     local last wanted="\$${2:+ $2}"
     for _ in $(seq 200); do
         last=$(tm capture-pane -p -t "$1" | grep '^\$' | tail -n 1)
@@ -30,17 +30,17 @@ shows() { # SHELL LINE: the last line is this one, within twenty seconds
 export HOME=$folder/home
 # without that last folder fish would begin by reading every man page of the machine
 mkdir -p "$HOME/.config/fish" "$folder/work" "$HOME"/{.local/share,.cache}/fish/generated_completions
-# `all` is there already: it is what is tested
-env -u MAKEFLAGS -u MAKELEVEL make -s -o all install PREFIX="$HOME/.local" BUILD="${BUILD:-build/gcc}" > "$folder/said" 2>&1
-claim $? 'it is installed'
-sed 's/^/# /' "$folder/said"
+# `all` is already built: it is the program under test.
+env -u MAKEFLAGS -u MAKELEVEL make -s -o all install PREFIX="$HOME/.local" BUILD="${BUILD:-build/gcc}" > "$folder/output" 2>&1
+tap_result $? 'it is installed'
+sed 's/^/# /' "$folder/output"
 export PATH=$HOME/.local/bin:$PATH
 cd "$folder/work" || exit 2
 touch my-trace.jsonl
 printf '#!/bin/sh\n' > my-node && chmod +x my-node
 
 echo ". /usr/share/bash-completion/bash_completion; PS1='\$ '" > "$HOME/bash"
-printf '%s\n' "PS1='$ '" "$(grep -o 'fpath+=.*' "$folder/said")" 'autoload -U compinit && compinit -u' > "$HOME/.zshrc"
+printf '%s\n' "PS1='$ '" "$(grep -o 'fpath+=.*' "$folder/output")" 'autoload -U compinit && compinit -u' > "$HOME/.zshrc"
 printf '%s\n' 'set -g fish_autosuggestion_enabled 0; set -g fish_greeting' "function fish_prompt; echo '$ '; end" > "$HOME/.config/fish/config.fish"
 
 for shell in bash zsh fish; do
@@ -55,7 +55,7 @@ for shell in bash zsh fish; do
     while IFS='|' read -r typed rest; do
         tm send-keys -t $shell -l "ringleader $typed" && tm send-keys -t $shell Tab
         shows $shell "ringleader $typed$rest"
-        claim $? "$shell: $typed"
+        tap_result $? "$shell: $typed"
         tm send-keys -t $shell C-u
         shows $shell ''
     done << 'LINES'

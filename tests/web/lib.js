@@ -1,14 +1,13 @@
-// What the tests of the page share: a real Chromium, waiting for what should appear, and TAP.
+// Helpers for the web page tests: Chromium, polling, and TAP output.
 //
 //     #!/usr/bin/env node
-//     import { claims, open, shows } from './lib.js';
-//     await claims({
+//     import { runTests, open, shows } from './lib.js';
+//     await runTests({
 //       async 'a leader is elected'() { await shows(await open('#--seed 7'), /★ . leads/); },
 //     });
 //
-// A claim fails when it throws, and when one of its pages throws, logs an error or asks the network
-// for anything.  CLAIM=TEXT tries only those whose name contains that; PATIENCE_MS=5000 gives
-// up sooner.
+// A test fails if it throws, or if one of its pages throws, logs an error or makes a network request.
+// TEST_NAME=TEXT runs only the tests whose name contains TEXT; TIMEOUT_MS=5000 shortens the timeout.
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -24,11 +23,11 @@ export const PHONE = {
   viewport: { width: 360, height: 740 }, deviceScaleFactor: 3, isMobile: true, hasTouch: true,
 };
 
-const PATIENCE_MS = Number(process.env.PATIENCE_MS ?? 60000);
+const TIMEOUT_MS = Number(process.env.TIMEOUT_MS ?? 60000);
 const POLL_MS = 25;
 
 let browser;
-let complaints = []; // of the claim at hand
+let problems = []; // of the current test
 let servers = [];
 
 function skip(why) {
@@ -36,7 +35,7 @@ function skip(why) {
   process.exit(0);
 }
 
-// playwright-core, from build/browser.  Tests run side by side: one of them installs it.
+// playwright-core, from build/browser.  Tests run in parallel, so a lock guards the installation.
 function playwright() {
   const place = `${ROOT}build/browser/`;
   const install = `cmp -s "$0/package-lock.json" installed || { cp "$0"/package*.json . &&
@@ -55,8 +54,8 @@ function launch() {
   return playwright().chromium.launch({ executablePath });
 }
 
-// A static host on this machine, until the claim ends: the page as /ringleader.html, and `files`,
-// { '/name': html }.  Returns its address, without a slash at the end.
+// Serves the page as /ringleader.html, and `files` ({ '/name': html }), on localhost until the test ends.
+// Returns the base URL without a trailing slash.
 export async function serve(files = {}) {
   const all = { '/ringleader.html': readFileSync(PAGE), '/favicon.ico': '', ...files };
   const server = createServer((request, response) => {
@@ -69,45 +68,45 @@ export async function serve(files = {}) {
 }
 
 function watch(context) {
-  context.on('weberror', (error) => complaints.push(`the page threw: ${error.error().stack}`));
+  context.on('weberror', (error) => problems.push(`the page threw: ${error.error().stack}`));
   context.on('console', (message) => {
-    if (message.type() === 'error') complaints.push(`the page logged: ${message.text()}`);
+    if (message.type() === 'error') problems.push(`the page logged: ${message.text()}`);
   });
   context.on('request', (request) => {
     if (request.isNavigationRequest() || /^(blob|data):/.test(request.url())) return;
-    complaints.push(`the page asked for ${request.url()}`);
+    problems.push(`the page asked for ${request.url()}`);
   });
 }
 
-// A Page of Playwright, in a browser that remembers nothing, until the claim ends.
+// Opens a Playwright Page in a fresh browser context, which is closed when the test ends.
 //   address  '' or '#…' opens the page from disk; or a whole address, see serve()
 //   device   options of browser.newContext()
 export async function open(address = '', device = LAPTOP) {
   const context = await browser.newContext(device);
-  context.setDefaultTimeout(PATIENCE_MS);
+  context.setDefaultTimeout(TIMEOUT_MS);
   watch(context);
   const page = await context.newPage();
   await page.goto(/^(#|$)/.test(address) ? pathToFileURL(PAGE) + address : address);
   return page;
 }
 
-// Asks `look` again and again until its answer is truthy, and returns that.
-export async function until(what, look) {
-  for (const end = Date.now() + PATIENCE_MS; Date.now() < end; await pause(POLL_MS)) {
-    const seen = await look();
+// Polls `probe` until it returns a truthy value, and returns that value.
+export async function until(what, probe) {
+  for (const end = Date.now() + TIMEOUT_MS; Date.now() < end; await pause(POLL_MS)) {
+    const seen = await probe();
     if (seen) return seen;
-    if (complaints.length > 0) break;
+    if (problems.length > 0) break;
   }
-  throw new Error(`waited in vain for ${what}`);
+  throw new Error(`timed out waiting for ${what}`);
 }
 
-// The text of an element of a Page or a Frame; of the screen, a line for each row.
+// Returns the text of an element of a Page or Frame.  The screen has one line per row.
 export async function text(page, selector = '#screen') {
-  const look = selector => document.querySelector(selector)?.innerText ?? '';
-  return (await page.evaluate(look, selector)).replaceAll('\ufe0e', '');
+  const probe = selector => document.querySelector(selector)?.innerText ?? '';
+  return (await page.evaluate(probe, selector)).replaceAll('\ufe0e', '');
 }
 
-// Waits until that text matches `pattern`, a RegExp or a part of it.  Returns the match.
+// Waits until the element's text matches `pattern`, a RegExp or a substring.  Returns the match.
 export async function shows(page, pattern, selector = '#screen') {
   let last = '';
   const matches = async () => {
@@ -119,25 +118,25 @@ export async function shows(page, pattern, selector = '#screen') {
   });
 }
 
-async function holds(claim) {
-  complaints = [];
-  await claim().catch((error) => complaints.push(error.stack));
+async function runTest(test) {
+  problems = [];
+  await test().catch((error) => problems.push(error.stack));
   for (const context of browser.contexts()) await context.close();
   for (const server of servers) server.close().closeAllConnections();
   servers = [];
-  return complaints.length === 0;
+  return problems.length === 0;
 }
 
-// Tries each of { name: async function }, one after the other.
-export async function claims(all) {
-  const wanted = Object.entries(all).filter(([name]) => name.includes(process.env.CLAIM ?? ''));
+// Runs the tests, given as { name: async function }, sequentially.
+export async function runTests(all) {
+  const selected = Object.entries(all).filter(([name]) => name.includes(process.env.TEST_NAME ?? ''));
   browser = await launch();
-  console.log(`1..${wanted.length}`);
-  for (const [index, [name, claim]] of wanted.entries()) {
-    const held = await holds(claim);
-    console.log(`${held ? 'ok' : 'not ok'} ${index + 1} - ${name.replaceAll('#', '\\#')}`);
-    for (const complaint of complaints) console.log(complaint.replace(/^/gm, '# '));
-    if (!held) process.exitCode = 1;
+  console.log(`1..${selected.length}`);
+  for (const [index, [name, test]] of selected.entries()) {
+    const passed = await runTest(test);
+    console.log(`${passed ? 'ok' : 'not ok'} ${index + 1} - ${name.replaceAll('#', '\\#')}`);
+    for (const problem of problems) console.log(problem.replace(/^/gm, '# '));
+    if (!passed) process.exitCode = 1;
   }
   await browser.close();
 }

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
-// Whatever stands behind # in a link is read with care.
+// Tests the parsing of the URL fragment, which is untrusted.
 import assert from 'node:assert/strict';
-import { claims, open, shows, text } from './lib.js';
+import { runTests, open, shows, text } from './lib.js';
 
 const LEADS = /★ (.) leads/;
 
@@ -9,7 +9,7 @@ async function follow(page, hash) {
   await page.evaluate(hash => location.hash = hash, hash);
 }
 
-await claims({
+await runTests({
   async 'a link names a scenario and a time'() {
     const page = await open('#leader-in-minority --seed 7');
     await shows(page, /seed 7.*leader-in-minority/);
@@ -26,7 +26,7 @@ await claims({
     const page = await open('#no-such-lesson');
     await shows(page, /cannot be shown in full.*no-such-lesson/, '#notice');
     await shows(page, LEADS);
-    for (const [hash, said, where, seen] of [
+    for (const [hash, message, where, seen] of [
       ['--seed 3 --nodes 99', /from 2 to 10/, '#notice', /5 nodes +seed 3/],
       ['--seed 4 --hologram 3d --at 1s', /--hologram is left out/, '#notice', /seed 4.*1\.000 s/],
       [`--seed 5 --scenario '1s kill A; 2s ki`, /incomplete/, '#notice', /seed 5/],
@@ -37,7 +37,7 @@ await claims({
     ]) {
       await follow(page, hash);
       await shows(page, seen);
-      await shows(page, said, where);
+      await shows(page, message, where);
     }
   },
 

@@ -3,7 +3,7 @@
  * An incident begins with a cause and ends when a node leads steadily again: "partition: AB | CDE,
  * heartbeat lost, A's lease expires, a vote for A expires, C starts a pre-vote, C requests votes, C
  * leads term 2".  Each step states a fact about a point in time, and lists the events that are its
- * evidence; tests/oracles/claims/story.py checks every step against the trace.
+ * evidence; tests/oracles/output/incident.py checks every step against the trace.
  * describe/incident_text.h formats the steps.  An incident can be copied by assignment.
  */
 #pragma once

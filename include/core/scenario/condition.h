@@ -2,7 +2,8 @@
  *
  * Conditions are used by `expect`, `wait` and the dashboard's breakpoints.  To add one, add a row
  * to CONDITIONS, a case to holds() in condition.c, and a failing input to
- * tests/oracles/refuted/inputs.table.  Subjects can define more; see scenario/subject_scenario.h.
+ * tests/oracles/expectations/inputs.table.  Subjects can define more; see
+ * scenario/subject_scenario.h.
  */
 #pragma once
 

@@ -25,9 +25,10 @@
 
 /* Added to the failover time, for a fault to take effect. */
 #define EFFECT_MARGIN_US (15 * US_PER_S)
-#define COMPARISON_US (5 * US_PER_S) /* a comparison that begins at the deadline may still finish  \
-                                      */
-#define COMPARISON_LEAD_US US_PER_S  /* a comparison begins this long before its window ends */
+#define COMPARISON_US                                                                              \
+    (5 * US_PER_S)                  /* a comparison that begins at the deadline may still finish   \
+                                     */
+#define COMPARISON_LEAD_US US_PER_S /* a comparison begins this long before its window ends */
 #define TCP_BACKOFF_MAX_US (120 * US_PER_S)
 enum {
     MAX_EXTENSIONS = 3,       /* a busy machine adds at most this many timeouts to a deadline */

@@ -31,9 +31,10 @@
 #include <linux/seccomp.h>
 
 #define NS_PER_SECOND INT64_C(1000000000)
-#define FAR_FUTURE_S INT64_C(7000000000)         /* a later deadline means "never", in any time */
-#define VSYSCALL_AT UINT64_C(0xffffffffff600000) /* the exit of calls from there cannot be traced  \
-                                                  */
+#define FAR_FUTURE_S INT64_C(7000000000) /* a later deadline means "never", in any time */
+#define VSYSCALL_AT                                                                                \
+    UINT64_C(0xffffffffff600000) /* the exit of calls from there cannot be traced                  \
+                                  */
 
 /* Not defined in older headers. */
 enum {

@@ -13,8 +13,9 @@
 #include "core/trace/command.h"
 #include "runtime/program/host.h"
 
-#define LOG_SCANNER_INTERVAL_US (5 * US_PER_MS) /* bounds how soon a fault can follow a log line   \
-                                                 */
+#define LOG_SCANNER_INTERVAL_US                                                                    \
+    (5 * US_PER_MS) /* bounds how soon a fault can follow a log line                               \
+                     */
 enum { NODE_LOGS_MAX = 8, LOG_PATH_BYTES = 2048 };
 
 /* The offsets are in bytes. */

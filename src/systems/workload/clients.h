@@ -23,8 +23,9 @@
 #include "systems/subject/trace/writes.h"
 #include "systems/workload/lookups.h"
 
-#define READ_DELAY_US (2 * US_PER_S) /* after a fault, so that an old leader has time to reappear  \
-                                      */
+#define READ_DELAY_US                                                                              \
+    (2 * US_PER_S) /* after a fault, so that an old leader has time to reappear                    \
+                    */
 #define READ_TIMEOUT_US (15 * US_PER_S)
 
 struct write_record {

@@ -40,9 +40,10 @@
 /* Limited, since the first instance may need the others or start slowly. */
 #define HEAD_START_US (8 * US_PER_S)
 #define NO_MATCH_TIMEOUT_US (30 * US_PER_S) /* default if --set wait-timeout is not specified */
-#define REPEATS_US (3 * US_PER_S)   /* a service that repeats one line this long must be working */
-#define ELECTION_US (15 * US_PER_S) /* several nodes may lead for this long after the first work   \
-                                     */
+#define REPEATS_US (3 * US_PER_S) /* a service that repeats one line this long must be working */
+#define ELECTION_US                                                                                \
+    (15 * US_PER_S) /* several nodes may lead for this long after the first work                   \
+                     */
 enum { REPEATS_MIN = 8, EXITS_MAX = 3 };
 
 static struct network *network_of(const struct service *self) {

@@ -1,4 +1,4 @@
-"""A second reader of lines, stamps and rules, which shares nothing with the program's."""
+"""An independent parser of log lines, timestamps and rules, which shares no code with the program."""
 import calendar
 import json
 import re
@@ -11,7 +11,7 @@ from recorded import read_lines
 SYSTEMS = Path(__file__).resolve().parents[3] / "src/adapters/logs"
 DAY_S = 86400
 
-# ---- stamps
+# ---- timestamps
 
 MONTHS = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".split()
 MONTH = "(?P<month>" + "|".join(MONTHS) + ")[a-z]*"
@@ -28,32 +28,33 @@ NAMED_ZONES = {"Z": "+00", " UTC": "+00", " GMT": "+00", " CET": "+01", " CEST":
 EPOCH = re.compile(r'(?:^|"ts": ?)(1\d{9}(?:\.\d+)?|1\.\d+e\+?09)')
 
 
-def east_s(zone):
+def utc_offset_s(zone):
     sign, hours, minutes = re.search(r"([+-])(\d\d):?(\d*)", NAMED_ZONES.get(zone, zone)).groups()
     return int(sign + "1") * (int(hours) * 3600 + int(minutes or 0) * 60)
 
 
-def stamps_in(text, year, local_s=0):
-    """Each time in a line, in seconds since 1970, or since midnight if it has no date.  One without
-    a zone is `local_s` east of UTC."""
-    stamps = [float(number) for number in EPOCH.findall(text)]
+def timestamps_in(text, year, local_s=0):
+    """Finds the timestamps of a line, in seconds since 1970, or since midnight without a date.  `local_s` is the
+    default UTC offset.
+    """
+    timestamps = [float(number) for number in EPOCH.findall(text)]
     for time in TIME.finditer(text):
         hour, minute, second, zone = time.groups()
-        stamp = int(hour) * 3600 + int(minute) * 60 + float(second.replace(",", "."))
-        stamp -= east_s(zone) if zone else local_s
+        timestamp = int(hour) * 3600 + int(minute) * 60 + float(second.replace(",", "."))
+        timestamp -= utc_offset_s(zone) if zone else local_s
         before = text[:time.start()][-30:]
         date = next(filter(None, (form.search(before) for form in DATES)), None)
         if date:
             month = MONTHS.index(date["month"]) + 1 if date["month"] in MONTHS else date["month"]
             day = (date.groupdict().get("year") or year, month, date["day"], 0, 0, 0)
-            stamp += calendar.timegm(tuple(map(int, day)))
-        stamps.append(stamp)
-    return stamps
+            timestamp += calendar.timegm(tuple(map(int, day)))
+        timestamps.append(timestamp)
+    return timestamps
 
 
 # ---- lines
 
-STAMP_KEYS = ("ts", "timestamp", "@timestamp", "$date")
+TIMESTAMP_KEYS = ("ts", "timestamp", "@timestamp", "$date")
 
 
 @lru_cache(None)
@@ -63,10 +64,10 @@ def lines_of(path):
 
 @lru_cache(None)
 def local_zone_s(path):
-    """A line shows the zone of its file if it has one time both without a zone and with one."""
+    """Infers a file's time zone from a line that has the same time with and without a zone."""
     for line in lines_of(path):
         if [bool(time[3]) for time in TIME.findall(line)[:2]] == [False, True]:
-            local, universal = stamps_in(line, 2000)[:2]
+            local, universal = timestamps_in(line, 2000)[:2]
             off_s = (local - universal + DAY_S / 2) % DAY_S - DAY_S / 2
             if abs(off_s - round(off_s / 1800) * 1800) < 2:
                 return round(off_s / 1800) * 1800
@@ -74,13 +75,13 @@ def local_zone_s(path):
 
 
 @lru_cache(None)
-def stamps_at(path, number, year):
-    """The stamps of a line, or else of the line above it, if that has nothing but a stamp."""
+def timestamps_at(path, number, year):
+    """Returns the timestamps of a line, or else of the previous line if that holds only a timestamp."""
     lines = lines_of(path)
-    stamps = stamps_in(lines[number - 1], year, local_zone_s(path))
-    if not stamps and number > 1 and re.fullmatch(r"=\w+ REPORT=+ \S+ =+|[^A-Za-z]*", lines[number - 2]):
-        return stamps_in(lines[number - 2], year, local_zone_s(path))
-    return stamps
+    timestamps = timestamps_in(lines[number - 1], year, local_zone_s(path))
+    if not timestamps and number > 1 and re.fullmatch(r"=\w+ REPORT=+ \S+ =+|[^A-Za-z]*", lines[number - 2]):
+        return timestamps_in(lines[number - 2], year, local_zone_s(path))
+    return timestamps
 
 
 def fields_of(record):
@@ -92,8 +93,8 @@ def fields_of(record):
 
 
 @lru_cache(None)
-def readings_of(line):
-    """The line with its quotes escaped and without, or else its JSON as `message key=value`."""
+def variants_of_line(line):
+    """Returns the line with its quotes escaped and without, or else its JSON as `message key=value`."""
     try:
         record, end = json.JSONDecoder(strict=False).raw_decode(line, line.index('{"'))
     except ValueError:
@@ -101,7 +102,7 @@ def readings_of(line):
 
     fields = list(fields_of(record))
     messages = [value for key, value in fields if key in ("msg", "message", "@message", "log")]
-    pairs = " ".join(f"{key}={value}" for key, value in fields if key not in STAMP_KEYS)
+    pairs = " ".join(f"{key}={value}" for key, value in fields if key not in TIMESTAMP_KEYS)
     flat = " ".join([line[:line.index('{"')], *messages[:1], pairs]).replace("\n", " ")
     return [flat] if line.startswith("{") and end == len(line) else [flat, line]
 
@@ -117,9 +118,9 @@ TOKEN = re.compile(r"(\.\.\.|\$$|\{(?:%s|[^{}]*\|[^{}]*)\}|\|)" % "|".join(FIELD
 
 
 def translate(token, earlier):
-    if token in ("{me}", "{who}", "{key}"):  # where a name stands twice, it is the same
+    if token in ("{me}", "{who}", "{key}"):  # a repeated name must match the same text
         return f"(?P={token[1:-1]})" if token in earlier else f"(?P<{token[1:-1]}>{NAME})"
-    if token in ("...", "|"):  # a bar stands for the stamp
+    if token in ("...", "|"):  # a bar stands for the timestamp
         return ".*?"
     if token == "$":
         return "$"
@@ -154,7 +155,7 @@ def rules_in(system):
 
 @lru_cache(None)
 def rules_for(system):
-    """Its own rules, and the blocks of the files that it draws on."""
+    """Returns the system's rules, and the blocks of the files that it includes."""
     text = (SYSTEMS / f"{system}.logs").read_text()
     others = " ".join(re.findall(r"^= (?:relies on|borrows|embeds) (.*)", text, re.M)).split()
     return rules_in(system) + [rule for other in (*others, "machine") for rule in rules_in(other)
@@ -164,21 +165,21 @@ def rules_for(system):
 compiled = lru_cache(None)(re.compile)
 
 
-def can_say(rule, sentence):
+def can_produce(rule, sentence):
     return re.search(".*".join(map(re.escape, re.split(r"\{\w+\}", rule.says))), sentence)
 
 
 def matches(rule, line):
-    return any(rule.literal in text and compiled(rule.regex).search(text) for text in readings_of(line))
+    return any(rule.literal in text and compiled(rule.regex).search(text) for text in variants_of_line(line))
 
 
 @lru_cache(None)
 def texts_of(path):
-    return ["\n".join(readings_of(line)) for line in lines_of(path)]
+    return ["\n".join(variants_of_line(line)) for line in lines_of(path)]
 
 
 @lru_cache(None)
 def search(rule, path):
-    """The numbers of the lines that match."""
+    """Returns the numbers of the lines that match."""
     return [number for number, text in enumerate(texts_of(path), 1)
             if rule.literal in text and matches(rule, lines_of(path)[number - 1])]

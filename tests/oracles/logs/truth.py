@@ -1,10 +1,9 @@
 #!/usr/bin/env python3
-"""Holds what `ringleader explain` tells from the logs of real runs against the truth.
+"""Checks what `ringleader explain` reports from the logs of real runs against the ground truth.
 
-A run is a folder of logs, RUN, with RUN/truth.csv or with its trace in RUN.jsonl or RUN.jsonl.gz.
-Each is also read with logs left out or cut off.  Prints each false statement, and what the answer
-for the whole logs leaves out.  Exits with 1 if a statement about whole logs is false.  The program
-is $RINGLEADER, or the `ringleader` in PATH.
+A run is a folder of logs, RUN, with RUN/truth.csv or a trace in RUN.jsonl or RUN.jsonl.gz.  Each run is also checked
+with logs omitted or truncated.  Prints false statements, and omissions for complete logs.  Exits with 1 if a
+statement about complete logs is false.  Uses $RINGLEADER, or `ringleader` in PATH.
 """
 import argparse
 import gzip
@@ -20,14 +19,14 @@ from pathlib import Path
 
 sys.dont_write_bytecode = True
 import variants
-from judge import Truth, Verdict
+from checker import Truth, Verdict
 from recorded import needed_lines, read_series, read_trace
 
 PROGRAM = os.environ.get("RINGLEADER", "ringleader")
 SYSTEMS = Path(__file__).resolve().parents[3] / "src/adapters/logs"
 # The rules that read a system's logs, where they have another name.
 RULES_OF = {"valkey": "redis", "valkey-cluster": "redis-cluster"}
-# The groups that are not judged: the truth follows a stream or a queue.
+# The groups that are not checked: the truth follows a stream or a queue.
 OTHER_ELECTIONS = ("metadata", "RabbitMQ metadata store")
 KINDS = ("leaders", "overlaps")
 
@@ -37,7 +36,7 @@ def parse_options():
     add = parser.add_argument
     add("runs", nargs="*", metavar="RUN", help="a run, or a folder with runs at any depth")
     add("--record", metavar="FOLDER", type=Path,
-        help="test each installed system that has no runs there yet, and judge that folder")
+        help="test each installed system that has no runs there yet, and check that folder")
     add("--systems", nargs="+", metavar="NAME", help="record only these")
     add("--seeds", default="1..20", help="of the random faults (default: %(default)s)")
     add("--variant", metavar="PATTERN", default=".*", help="only these, such as without-A")
@@ -54,7 +53,7 @@ def readable_systems():
 
 
 def record_seed(system, folder, seed):
-    """Whether the system bears the faults does not matter.  If it is missing, `test` says so."""
+    """The verdict does not matter here.  `test` reports a system that is not installed."""
     subprocess.run([PROGRAM, "test", "-q", "--seed", str(seed), "--set", "shrink=no", "--force",
                     "--keep", folder, "--timeouts", "short", system])
     for logs in folder.glob(f"seed-{seed}-logs"):
@@ -92,7 +91,7 @@ def runs_in(path):
 
 
 def keep(trace, logs, place):
-    """Leaves out the events that the judge does not read, and what tells of this machine."""
+    """Drops the events that the checker does not read, and details of this machine."""
     files = {f"{place}/{name}.gz": lines for name, lines in logs.items()}
     files[f"{place}.jsonl.gz"] = [re.sub(r'"seq":\d+,', "", line) for line in needed_lines(trace)]
     place.mkdir(parents=True, exist_ok=True)
@@ -103,18 +102,18 @@ def keep(trace, logs, place):
         Path(name).write_bytes(gzip.compress(text.encode(), mtime=0))
 
 
-def ask(logs, run):
-    """The answer, or None if the logs are refused, or about another election."""
+def run_explain(logs, run):
+    """Returns the result, or None if the logs are rejected or are about another election."""
     with tempfile.TemporaryDirectory() as folder:
         variants.write_logs(logs, folder)
         done = subprocess.run([PROGRAM, "explain", "--format", "json", folder],
                               capture_output=True, text=True)
     if done.returncode not in (0, 2):
         sys.exit(f"explain: exit {done.returncode}: {done.stderr}")
-    said = json.loads(done.stdout) if done.returncode == 0 else {}
-    if said.get("group") in (*OTHER_ELECTIONS, *run.voters):
+    result = json.loads(done.stdout) if done.returncode == 0 else {}
+    if result.get("group") in (*OTHER_ELECTIONS, *run.voters):
         return None
-    return said or None
+    return result or None
 
 
 def show_truth(run):
@@ -123,8 +122,8 @@ def show_truth(run):
         print(f"{time - run.zero:6.1f}  {node} {state}")
 
 
-def judge_run(folder, run, options):
-    """Prints the complaints, and returns what is to be counted."""
+def check_run(folder, run, options):
+    """Prints the errors and returns the counts."""
     truth, logs, count = Truth(run), variants.read_logs(folder), Counter(runs=1)
     if options.keep:
         keep(traces_in(folder)[0], logs, options.keep)
@@ -136,20 +135,20 @@ def judge_run(folder, run, options):
             continue
         if options.write:
             variants.write_logs(files, options.write / name)
-        said = ask(files, run) or defaultdict(list)
-        verdict, extent = Verdict(truth, said), "whole" if name == "whole" else "cut"
-        complaints = [f"false in {one}" for one in verdict.false_statements()]
-        count[extent, "all"] += sum(len(said[key]) for key in KINDS)
-        count[extent, "some"] += len(complaints)
+        result = run_explain(files, run) or defaultdict(list)
+        verdict, extent = Verdict(truth, result), "whole" if name == "whole" else "cut"
+        errors = [f"false in {one}" for one in verdict.false_statements()]
+        count[extent, "all"] += sum(len(result[key]) for key in KINDS)
+        count[extent, "some"] += len(errors)
 
         if name == "whole":
             omissions = verdict.omissions()
-            complaints += [f"missing in {key}: {one}" for key in omissions for one in omissions[key]]
-            for key, real in zip(KINDS, (truth.reigns, truth.overlaps())):
+            errors += [f"missing in {key}: {one}" for key in omissions for one in omissions[key]]
+            for key, real in zip(KINDS, (truth.leaderships, truth.overlaps())):
                 count[key, "all"] += len(real)
                 count[key, "some"] += len(real) - len(omissions[key])
-        for complaint in complaints:
-            print(f"{folder.parent.name}/{folder.name} {name}: {complaint}")
+        for error_text in errors:
+            print(f"{folder.parent.name}/{folder.name} {name}: {error_text}")
     return count
 
 
@@ -172,7 +171,7 @@ def main():
     counts = defaultdict(Counter)
     for folder, run in (one for path in options.runs for one in runs_in(path)):
         if run.ready is not None and not run.has_clock_steps:
-            counts[run.system] += judge_run(folder, run, options)
+            counts[run.system] += check_run(folder, run, options)
     if not counts:
         sys.exit("There is no run whose cluster has started and whose clocks do not step.")
 

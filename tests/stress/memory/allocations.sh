@@ -1,20 +1,20 @@
 #!/bin/bash
 # deep: more failing allocations, and not only in the commands that read or write a trace.
-# Every allocation of every command may fail: then the program says so and exits with 4, or nobody
-# notices.  Each command is played for each place at which it allocates (fail.c, beside).
+# Injects allocation failures at each call site of each command (see fail.c).  The program must either report
+# the failure and exit with 4, or be unaffected.
 set -u
 [ -z "${ALL:-}" ] || export MEMORY_VISITS=${MEMORY_VISITS:-3}
 [ -z "${SAN:-}" ] || { echo "1..0 # SKIP a sanitizer allocates itself"; exit 0; }
 program=$(realpath "${RINGLEADER:-build/ringleader}")
 here=$(mktemp -d)
 trap 'rm -r "$here"' EXIT
-${CC:-cc} -std=gnu11 -O1 -shared -fPIC -o "$here/fail.so" tests/stress/memory/fail.c 2> "$here/said" ||
+${CC:-cc} -std=gnu11 -O1 -shared -fPIC -o "$here/fail.so" tests/stress/memory/fail.c 2> "$here/errors" ||
     { echo "1..0 # SKIP this is not the GNU C library"; exit 0; }
 traces=$(realpath tests/data/traces)
 . tests/oracles/logs/small.sh
 cd "$here" || exit 1
 nights
-"$program" run -q --engine sim --seed 1 --trace t.jsonl --keep kept --format json leader-dies > results 2> said
+"$program" run -q --engine sim --seed 1 --trace t.jsonl --keep kept --format json leader-dies > results 2> errors
 echo 'screen -' > screen
 head -n 60 t.jsonl > cut.jsonl
 "$program" test --only random --seeds 1..6 --shard 1/2 --set fault-time=1s --format json > sums
@@ -25,7 +25,7 @@ printf 'pass 500ms\nkey W K\npass 1s\ntype ":restart"\nkey Enter\npass 100ms\n' 
 mkdir -p night/a && echo 'leader  I lead as {me}' > own.logs && : > night/notes.md
 printf 'Mar  5 07:08:0%s h x[1]: I lead as a\n' 3 2 > night/a/x.log && printf 'no end' >> night/a/x.log
 
-# a node that sends, stores, and can begin anew; A leads
+# A node program that sends, stores and restarts from its memory.  A is the leader.
 cat > node.sh << 'NODE'
 while read -r line; do
     case $line in *'"init"'*) echo '{"dest":"ringleader","body":{"type":"init_ok"}}' ;; esac
@@ -46,7 +46,7 @@ sed 's/_ms":9/_ms":400/' node.sh > slow-node.sh
 # in real time, a run of a fixed length may end before a node has answered
 echo '20ms expect leader within 15s' > led.ring
 
-play() { # NUMBER COMMAND
+run_command() { # NUMBER COMMAND
     local input=/dev/null verdict=ok
     [[ $2 != explain* ]] || input=ash.log
     # shellcheck disable=SC2086
@@ -54,17 +54,17 @@ play() { # NUMBER COMMAND
     echo "$verdict $1 - ${2//$traces\//}"
 }
 
-# Those that keep a failure or have programs as nodes come last, and are played side by side.
+# Commands that save a failure or run node programs come last and run in parallel.
 count=0
 while read -r command; do
     [[ -n ${ALL:-} || $command == *.jsonl* && $command != *--keep* ]] || continue
     count=$((count + 1))
     if [[ $command == *node.sh ]]; then
-        play $count "$command" > beside.$count 2>&1 &
+        run_command $count "$command" > parallel.$count 2>&1 &
     elif [[ $command == *'--keep .'* ]]; then
-        (mkdir $count && cd $count && play $count "$command") > beside.$count 2>&1 &
+        (mkdir $count && cd $count && run_command $count "$command") > parallel.$count 2>&1 &
     else
-        play $count "$command"
+        run_command $count "$command"
     fi
 done << COMMANDS
 explain --format json kept cut.jsonl
@@ -104,6 +104,6 @@ test --only random -q --seeds 1..1 -n 2 --set fault-time=5ms -- sh slow-node.sh
 test --only model -q -n 2 --set states=200 -- sh node.sh
 COMMANDS
 wait
-cat beside.*
+cat parallel.*
 echo "1..$count"
 [ ! -e failed ]

@@ -3,8 +3,8 @@
  * reduction.  Every state reached without it must also be reached with it, with at least as many
  * faults left.  For `acks` and `unused acks`, states with an acknowledgement in flight are skipped.
  * For `order of steps`, `unused messages` and `idle cuts`, only states in which time may advance
- * are compared.  tests/oracles/prove/agree.c compares whole searches, and the orders within single
- * ticks on larger rings. */
+ * are compared.  tests/oracles/model_checker/agree.c compares whole searches, and the orders within
+ * single ticks on larger rings. */
 #include "harness/model_checker/config.h"
 #include "harness/model_checker/explore_state.h"
 #include "harness/model_checker/moves.h"

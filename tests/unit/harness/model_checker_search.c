@@ -1,7 +1,7 @@
 /* no sanitizer: millions of states. */
 /* Tests the search of the built-in election: exact state counts on tiny rings, equal verdicts
- * without reductions, and the recovery property.  tests/oracles/prove checks larger rings and their
- * counterexamples. */
+ * without reductions, and the recovery property.  tests/oracles/model_checker checks larger rings
+ * and their counterexamples. */
 #include "harness/model_checker/config.h"
 #include "harness/model_checker/explore_state.h"
 #include "harness/model_checker/moves.h"

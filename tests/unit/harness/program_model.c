@@ -1,6 +1,6 @@
 /* slow: it starts thousands of programs. */
 /* Tests that the reductions of `test --only model -- PROGRAM` change no verdict and lose no state.
- * The programs are the random broken elections of tests/data/nodes/mistaken.c. */
+ * The programs are the random broken elections of tests/data/nodes/random-bugs.c. */
 #include "harness/program_model/model.h"
 #include "harness/program_model/program_check.h"
 #include "harness/model_checker/config.h"

@@ -384,7 +384,7 @@ static enum err load_class(struct adapter_file *file, struct err_info *info) {
     if (err == ERR_NONE && adapter_file_value(file, "system").data[0] == '\0')
         return err_describe(info, ERR_USAGE,
                             "%s describes no system: its class needs a `title`, and the file must "
-                            "end with a call such as Mine.main()",
+                            "end with a call such as main(Mine)",
                             file->path);
     return err;
 }
