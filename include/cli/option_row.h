@@ -64,24 +64,24 @@ enum { JOBS_MAX = 256 };
 /* Options shared by several commands. */
 /* clang-format off */
 #define FORCE_OPTION \
-    { "force", "", "overwrite existing files of any kind", \
+    { "force", "", "overwrite existing files", \
       .requires_one_of = WORD_LIST("trace", "report", "record", "keep") }
 #define QUIET_OPTION \
     { "quiet", "", "print only failures and the verdict", .letter = 'q', .needs = NEEDS(VERDICT) }
 #define CLUSTER_JOBS_OPTION \
     { "jobs", "J", \
-      "runs side by side (default: what fits on the machine)", \
+      "number of parallel runs (default: as many as fit)", \
       TAKES_NUMBER, 'j', .min = 1, .max = JOBS_MAX, .needs = NEEDS(PARALLEL) }
 #define REQUIRE_OPTION \
     { "require", "P", \
-      "exit with 3 unless this property, or `all`, was checked", \
+      "exit with 3 unless property P (or `all`) was checked", \
       TAKES_PROPERTIES, .choice_at = property_choice, .needs = NEEDS(TRACES) }
 #define SPEED_OPTION \
     { "speed", "X", \
-      "speed of the cluster's clock, " STRINGIFY(SPEED_MIN) " to " STRINGIFY(SPEED_MAX), \
+      "cluster clock speed, " STRINGIFY(SPEED_MIN) " to " STRINGIFY(SPEED_MAX), \
       TAKES_SPEED, .needs = NEEDS(SIMULATED) | NEEDS(THREADS) }
 #define SCENARIO_OPTION \
-    { "scenario", "LINES", .help = "play these lines: 'nodes 3; 2s kill leader'" }
+    { "scenario", "LINES", .help = "run an inline scenario: 'nodes 3; 2s kill leader'" }
 #define REPORT_OPTION \
     { "report", "FILE", \
       "write a report with a timeline: FILE.html or FILE.md", \

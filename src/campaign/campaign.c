@@ -110,7 +110,7 @@ static enum err record_again(struct campaign_run *run, struct err_info *info) {
     free(rerun);
     return is_same ? ERR_NONE
                    : err_describe(info, ERR_WRITE,
-                                  "%s ended differently when it was played again for its trace",
+                                  "%s ended differently when it was rerun to record its trace",
                                   run->name);
 }
 

@@ -180,14 +180,14 @@ static void print_saved(const struct reporter *self) {
     FILE *out = self->request.format == RESULTS_TEXT ? self->request.out : stderr;
 
     if (self->save.err != ERR_NONE)
-        print(stderr, "ringleader: %s is kept: %s\n",
+        print(stderr, "ringleader: %s was saved: %s\n",
               results->saved_folders[0] != '\0' ? "not everything" : "nothing",
               self->save.info.text[0] != '\0' ? self->save.info.text : err_text(self->save.err));
     if (results->saved_folders[0] == '\0')
         return;
 
     struct text folder = text_local(PATH_MAX);
-    const char *before = "Kept in ";
+    const char *before = "Saved in ";
     for (const char *at = results->saved_folders; results_next_line(&at, &folder); before = ", ")
         print(out, "%s%s", before, folder.data);
     print(out, ".%s%s\n", results->show_command[0] != '\0' ? " To see the failure: " : "",

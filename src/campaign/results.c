@@ -265,7 +265,7 @@ static int compare_entries(const void *a, const void *b) {
 
 static void describe_incomplete(const struct results *self, struct text *out) {
     static const char *const endings[CAMPAIGN_ENDING_COUNT] = {
-        [ENDING_TIME_LIMIT] = "the time was up",
+        [ENDING_TIME_LIMIT] = "the time limit was reached",
         [ENDING_INTERRUPTED] = "interrupted",
         [ENDING_START_FAILED] = "no cluster has started",
         [ENDING_ERROR] = "ended by an error",
@@ -274,7 +274,7 @@ static void describe_incomplete(const struct results *self, struct text *out) {
     if (self->missing_shards[0] != '\0')
         text_addf(out, "shards that are missing or incomplete: %s; ", self->missing_shards);
     else if (self->remaining > 0)
-        text_addf(out, "%s, with %s run%s still to play; ", endings[self->ending],
+        text_addf(out, "%s, with %s run%s remaining; ", endings[self->ending],
                   short_count(self->remaining).data, plural(self->remaining));
     else
         text_addf(out, "%s; ", endings[self->ending]);

@@ -120,11 +120,11 @@ static void describe_requirements(const struct campaign_run *run, struct text *o
 
     if (run->result.cause != CAUSE_EXTRA_REQUIREMENT &&
         run->spec.header.subject->speaks_node_protocol && scenario->intended_for[0] != '\0')
-        text_addf(out, "%s suits %s\n", scenario->header.name, scenario->intended_for);
+        text_addf(out, "%s applies to %s\n", scenario->header.name, scenario->intended_for);
 
     for (int i = 0; i < scenario->extra_count; i++) {
         if ((run->result.unmet_requirements >> i & 1) != 0)
-            text_addf(out, "this scenario also demands %s\n", scenario->extras[i].text);
+            text_addf(out, "this scenario also requires %s\n", scenario->extras[i].text);
     }
 }
 
@@ -238,7 +238,7 @@ static void describe_advice(const struct campaign_run *run, struct text *out) {
     struct text advice = text_local(RUN_LINE_BYTES);
     run_describe_advice(run, &advice);
     if (advice.length > 0)
-        text_addf(out, "remedy: %s\n", advice.data);
+        text_addf(out, "advice: %s\n", advice.data);
 
     run_explain(run, out);
     if (run->result.verdict.counts.ended_early && run->result.verdict.exit != EXIT_VIOLATED)

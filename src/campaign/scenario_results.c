@@ -68,7 +68,7 @@ static void describe_counts(struct entry *const entry[], size_t count, struct te
 
     text_addf(out, "%" PRIu64 " passed, %" PRIu64 " failed", passed, failed);
     if (inconclusive > 0)
-        text_addf(out, ", %" PRIu64 " open", inconclusive);
+        text_addf(out, ", %" PRIu64 " inconclusive", inconclusive);
     if (count > passed + failed + inconclusive)
         text_addf(out, ", %" PRIu64 " without a verdict", count - passed - failed - inconclusive);
 }

@@ -38,7 +38,7 @@ static enum err check_same_campaign(const struct results *first, const struct re
                             other->shard.count, other->command, first->shard.count, first->command);
     if (!text_equal(first->version, other->version))
         return err_describe(info, ERR_USAGE,
-                            "this shard was played by %.100s, but the others by %.100s",
+                            "this shard was run by %.100s, but the others by %.100s",
                             other->version, first->version);
     if (!text_equal(first->subject, other->subject))
         return err_describe(info, ERR_USAGE, "this shard has tested %.150s, but the others %.150s",
@@ -164,7 +164,7 @@ enum err shards_read(struct shards *self, struct lines *file, struct err_info *i
 
     free(joined.data);
     if (err == ERR_NONE && !has_any)
-        print(stderr, "ringleader: %s has no whole line of results\n", file->path);
+        print(stderr, "ringleader: %s has no complete line of results\n", file->path);
     return err == ERR_USAGE ? lines_error(file, 1, info->text, info) : err;
 }
 
@@ -191,7 +191,7 @@ static void list_missing(const struct saved_shard *shard, struct text *out) {
 
 enum err shards_merge(struct shards *self, struct results *out, struct err_info *info) {
     if (self->first == NULL)
-        return err_describe(info, ERR_TRUNCATED, "there are no results to add up");
+        return err_describe(info, ERR_TRUNCATED, "there are no results to merge");
 
     const struct results *first = &self->first->results;
     struct text missing = text_local(2000);

@@ -307,7 +307,7 @@ static void add_rows(struct table_builder *self, const struct entry_group *group
 static void add_legend(const struct table_builder *self, struct document *document) {
     if (self->has_medians)
         document_add(document, BLOCK_NOTE, "The upper row has the medians%s.",
-                     self->has_gaps ? ", each of the runs that have measured it" : "");
+                     self->has_gaps ? ", each over the runs that measured it" : "");
     if (self->has_dash)
         document_add(document, BLOCK_NOTE, "-: This was not measured.");
     if (self->has_none)
@@ -387,10 +387,10 @@ static void finish_table(struct table_builder *self, const struct results *resul
 
     if (has_column(self, APP_COLUMN) && has_column(self, SUMMARY_LOST_WRITES))
         document_add(
-            document, BLOCK_NOTE, "lost writes: Those of ringleader's own clients%s.",
+            document, BLOCK_NOTE, "lost writes: Writes of ringleader's own clients%s.",
             has_column(self, DUPLICATE_JOBS_COLUMN)
                 ? ""
-                : ", not of your application. To count its jobs, give --begins and --ends");
+                : ", not of your application. To count its jobs, pass --begins and --ends");
 
     add_store_table(self, results, document);
     add_legend(self, document);

@@ -13,12 +13,12 @@
     { "format", "FORMAT", NULL, TAKES_CHOICE, .choices = WORD_LIST("text", "json", "junit", "tap"), \
       .default_value = "text", .needs = NEEDS(FILES) }
 #define SHARD_OPTION \
-    { "shard", "I/N", "play the I-th of N parts; `explain` adds their JSON up", \
+    { "shard", "I/N", "run shard I of N; `explain` merges their JSON results", \
       .type = TAKES_SHARD }
 #define REPEAT_OPTION \
-    { "repeat", "N", "play each run N times", TAKES_NUMBER, .min = 1, .max = 1000 }
+    { "repeat", "N", "repeat each run N times", TAKES_NUMBER, .min = 1, .max = 1000 }
 #define KEEP_RUNS_OPTION \
-    { "keep", "DIR", .help = "keep every run in this folder, not only failures" }
+    { "keep", "DIR", .help = "save every run in DIR, not only failures" }
 /* clang-format on */
 
 /* Returns the limits set by --shard, --repeat, --jobs and --quiet. */

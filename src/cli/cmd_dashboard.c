@@ -20,28 +20,28 @@
 
 static const struct option_row dashboard_options[] = {
     /* The parser treats a command line with this option as `run`. */
-    { "headless", "", .help = "play without a screen, with the options of `run`" },
+    { "headless", "", .help = "run without the dashboard; takes the options of `run`" },
     SCENARIO_OPTION,
-    { "at", "DUR", "begin at this cluster time, such as 1.5s", .type = TAKES_DURATION },
+    { "at", "DUR", "start at this cluster time, such as 1.5s", .type = TAKES_DURATION },
     { "view", "PAGE", NULL, TAKES_CHOICE, .choice_at = reference_view_name },
     { "beside", "CLUSTER", .help = "show a second cluster: settings, a program or a system" },
-    { "readonly", "", .help = "disable the keys that act on the cluster" },
-    { "trace", "FILE", "write all events to this file", .needs = NEEDS(NEW_RUN) },
-    { "keep", "DIR", "keep the logs of a real system's nodes in DIR/NAME-logs",
+    { "readonly", "", .help = "disable the keys that change the cluster" },
+    { "trace", "FILE", "write all events to FILE", .needs = NEEDS(NEW_RUN) },
+    { "keep", "DIR", "save a real system's node logs in DIR/NAME-logs",
       .needs = NEEDS(NEW_RUN) | NEEDS(REAL_CLUSTER) },
-    { "memory", "SIZE", "memory for the history, such as 512M or 4G", TAKES_BYTES,
+    { "memory", "SIZE", "memory limit for the history, such as 512M or 4G", TAKES_BYTES,
       .is_setting = true, .default_value = STRINGIFY(HISTORY_DEFAULT_MIB) "M" },
     { 0 },
 };
 
 static const struct option_row shared_options[] = {
     SPEED_OPTION,
-    { "keys", "FILE", .help = "play the keys in this file (ringleader help scripts)" },
-    { "no-terminal", "", "play --keys without a terminal", .requires_one_of = WORD_LIST("keys") },
+    { "keys", "FILE", .help = "read key presses from FILE (ringleader help scripts)" },
+    { "no-terminal", "", "run --keys without a terminal", .requires_one_of = WORD_LIST("keys") },
     { "record", "FILE", .help = "record the screen as an asciicast" },
     FORCE_OPTION,
     { "progress", "FILE",
-      "where finished lessons are noted (default ~/.local/state/ringleader/done)",
+      "file that records finished lessons (default ~/.local/state/ringleader/done)",
       .is_setting = true },
     { 0 },
 };
@@ -50,11 +50,11 @@ static const struct option_row shared_options[] = {
 
 static const struct option_row screen_options[] = {
     { "size", "WxH",
-      "columns and rows, to " SIZE_TEXT(SCREEN_COLS_MAX, SCREEN_ROWS_MAX) " (default " SIZE_TEXT(
+      "screen size, up to " SIZE_TEXT(SCREEN_COLS_MAX, SCREEN_ROWS_MAX) " (default " SIZE_TEXT(
           SCREEN_COLS, SCREEN_ROWS) ", or the terminal's)",
       .type = TAKES_SIZE },
-    { "no-color", "", .help = "use no colours (as with NO_COLOR)" },
-    { "ascii", "", .help = "draw with ASCII only" },
+    { "no-color", "", .help = "disable colours (same as NO_COLOR)" },
+    { "ascii", "", .help = "use only ASCII characters" },
     { "theme", "NAME", NULL, TAKES_CHOICE, .choices = theme_names, .default_value = "neutral",
       .conflicts_with = "no-color" },
     { 0 },

@@ -110,15 +110,14 @@ static int help_main(const struct options *options) {
     if (found)
         return code;
 
-    return setup_usage_error(
-        "help: there is nothing about `%.60s`%s (`ringleader help` lists the pages)", word.data,
-        subcommand_suggest(&cmd_help, word.data).data);
+    return setup_usage_error("help: no topic matches `%.60s`%s (`ringleader help` lists the pages)",
+                             word.data, subcommand_suggest(&cmd_help, word.data).data);
 }
 
 const struct subcommand cmd_help = {
     .name = "help",
     .operands = "[TOPIC...]",
-    .summary = "show the manual, or what a word means",
+    .summary = "show the manual, or look up a term",
     .operand_choice = get_topic,
     .main = help_main,
 };

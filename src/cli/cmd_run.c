@@ -29,24 +29,24 @@ enum { SERIES_SEEDS_MAX = 10000 };
 
 static const struct option_row run_options[] = {
     SCENARIO_OPTION,
-    { "time", "DUR", "keep running until at least this cluster time", TAKES_DURATION, .min = 1 },
-    { "seeds", "A..B", "play each scenario with every seed from A to B", TAKES_RANGE,
+    { "time", "DUR", "run until at least this cluster time", TAKES_DURATION, .min = 1 },
+    { "seeds", "A..B", "run each scenario with every seed from A to B", TAKES_RANGE,
       .max = UINT64_MAX - 1, .conflicts_with = "seed" },
-    { "with", "SETTINGS", "a configuration to compare, such as lease=2s or as-is",
+    { "with", "SETTINGS", "add a configuration to compare, such as lease=2s or as-is",
       .type = TAKES_TEXTS },
     REPEAT_OPTION,
-    { "dry-run", "", .help = "only check that the scenarios suit what is under test" },
+    { "dry-run", "", .help = "validate the scenarios without running them" },
     CLUSTER_JOBS_OPTION,
     SHARD_OPTION,
     SPEED_OPTION,
     REQUIRE_OPTION,
     RESULTS_FORMAT_OPTION,
     REPORT_OPTION,
-    { "trace", "FILE", .help = "write all events; - is stdout, % becomes the run's name" },
+    { "trace", "FILE", .help = "write all events to FILE (- = stdout, % = run name)" },
     KEEP_RUNS_OPTION,
     FORCE_OPTION,
     QUIET_OPTION,
-    { "verbose", "", "the details of the verdict; -vv prints every message", .letter = 'v',
+    { "verbose", "", "show verdict details; -vv prints every message", .letter = 'v',
       .needs = NEEDS(TEXT) },
     { 0 },
 };
@@ -116,8 +116,7 @@ static int configure_row(const struct options *options, const char *with,
     if (!settings_parse(&overrides, text_equal(with, "as-is") ? "" : with, &error))
         return setup_usage_error("--with `%.100s`: %s", with, error.message);
     if (options_has(options, "seeds") && settings_have(&overrides, SETTING_SEED))
-        return setup_usage_error("--with `%.100s`: with --seeds it cannot have a seed of its own",
-                                 with);
+        return setup_usage_error("--with `%.100s`: cannot set a seed together with --seeds", with);
 
     struct text name = text_init(row->name, ROW_NAME_BYTES);
     if (options->operand_count > 1)
@@ -135,7 +134,7 @@ static int configure_row(const struct options *options, const char *with,
 
     const int code = make_spec(options, &merged, row);
     return code == EXIT_USAGE
-               ? setup_usage_error("--with `%.100s` is refused; nothing was run", with)
+               ? setup_usage_error("--with `%.100s` is invalid; nothing was run", with)
                : code;
 }
 
@@ -229,8 +228,7 @@ static int finish_dry_run(const struct scenario_row rows[], int count) {
             print_lines(stderr, note.data);
     }
 
-    print(stderr, "%d scenario%s can be played; nothing was run%s\n", count,
-          plural((uint64_t)count),
+    print(stderr, "%d scenario%s can be run; nothing was run%s\n", count, plural((uint64_t)count),
           unchecked != NULL ? text_temp(", so %s are not checked", unchecked) : "");
     return EXIT_PASS;
 }
@@ -244,18 +242,17 @@ static int check_options(const struct options *options) {
         from_stdin += text_equal(options->operands[i], "-");
 
     if (from_stdin > 1)
-        return setup_usage_error("run: - is stdin, and that can be read only once");
+        return setup_usage_error("run: stdin (-) can be read only once");
     if (trace != NULL && options->operand_count > 1 && strchr(trace, '%') == NULL)
         return setup_usage_error(
             "--trace: with several scenarios FILE must contain %%, which becomes "
             "the scenario's name");
     if (trace != NULL && options->repeated_count > 1 && strchr(trace, '%') == NULL)
         return setup_usage_error("--trace: with several configurations FILE must contain %%, which "
-                                 "becomes the name of each");
+                                 "becomes the configuration's name");
     if (is_series(options) && options_is(options, "trace", "-"))
         return setup_usage_error(
-            "--trace: with --seeds or --repeat it needs a file, which gets the "
-            "first run that fails");
+            "--trace: with --seeds or --repeat, give a file; it receives the first failing run");
     if (count_seeds(options) > SERIES_SEEDS_MAX)
         return setup_usage_error("run: --seeds: `%.60s`; at most %d seeds",
                                  options_text(options, "seeds"), SERIES_SEEDS_MAX);
@@ -317,7 +314,7 @@ const struct subcommand cmd_run = {
     .operands = "SCENARIO...",
     .operands_help = "a scenario: a file, or one of `ringleader list scenarios`",
     .example = "leader-dies",
-    .summary = "play scenarios headless and check them; - is stdin",
+    .summary = "run and check scenarios without the dashboard (- = stdin)",
     .options = { run_options },
     .settings = ALL_SETTINGS,
     .takes_program = true,

@@ -90,7 +90,7 @@ static const char *heading_of(enum setting setting) {
         return "For the built-in election";
     if ((SETTINGS_PROGRAMS_ONLY >> setting & 1) != 0)
         return "For your own program (ringleader help nodes)";
-    return setting_row(setting)->heading != NULL ? setting_row(setting)->heading : "In general";
+    return setting_row(setting)->heading != NULL ? setting_row(setting)->heading : "General";
 }
 
 static void print_run_settings(struct manual *out) {
@@ -124,17 +124,18 @@ static void print_command_settings(struct manual *out, const struct subcommand *
 }
 
 void help_settings(struct manual *out) {
-    manual_lines(out, "One --set can give several: --set lease=2s,unsafe. DUR is " DURATION_SYNTAX
-                      ".\n");
+    manual_lines(
+        out,
+        "One --set accepts several settings: --set lease=2s,unsafe. DUR is " DURATION_SYNTAX ".\n");
     print_run_settings(out);
     for (int i = 0; command_set.list[i] != NULL; i++)
         print_command_settings(out, command_set.list[i]);
 
-    manual_heading(out, "POLICY, whose votes a leader needs");
+    manual_heading(out, "POLICY: the votes that a leader needs");
     for (enum quorum_policy i = 0; i < QUORUM_COUNT; i++)
         manual_row(out, quorum_table[i].name, quorum_table[i].help);
 
-    manual_heading(out, "Inequalities of the timers, in which R is a round of the ring");
+    manual_heading(out, "Timer constraints (R is one round of the ring)");
 #define X(symbol, formula, why) manual_row(out, formula, why);
     TIMER_INEQUALITIES(X)
 #undef X
@@ -150,7 +151,7 @@ static const struct brief_group {
     { "As in `run`: ", "" }, /* the dashboard's settings */
     { "Your own election (ringleader help embedded): ", " state client works begins ends names " },
     { "Your own service (ringleader help locks): ", " store store-nodes every lease " },
-    { "The screen: ", " size no-color ascii theme " },
+    { "Display: ", " size no-color ascii theme " },
     { "Also: ", " force help version " },
 };
 
@@ -233,7 +234,8 @@ void help_command(struct manual *out, const struct subcommand *command) {
         print_group(out, command, &brief_groups[i]);
 
     if (command->has_verdict)
-        manual_wrap(out, "Exit codes: ", "0 pass, 1 failure, 2 bad usage, 3 open, 4 system error");
+        manual_wrap(
+            out, "Exit codes: ", "0 pass, 1 failure, 2 bad usage, 3 inconclusive, 4 system error");
 }
 
 int help_show(const struct subcommand *command) {
@@ -273,7 +275,7 @@ void help_reference(struct manual *out) {
     out->has_output = true;
 
     fputs("# COMMANDS\n", out->out);
-    manual_lines(out, "Each takes --help and --version.\n");
+    manual_lines(out, "Every command accepts --help and --version.\n");
     for (int i = 0; command_set.list[i] != NULL; i++)
         print_reference(out, command_set.list[i]);
 

@@ -53,7 +53,7 @@ static void add_general_default(const struct subcommand *command, enum setting s
             text_addf(out, " %d", defaults.nodes);
         break;
     case SETTING_SEED:
-        text_add(out, ": a random one");
+        text_add(out, ": random");
         break;
     case SETTING_HOP:
         add_hop_default(&defaults, out);

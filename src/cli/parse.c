@@ -163,7 +163,7 @@ static enum err reject_value(const struct option_row *row, const char *text,
     } else if (row->type == TAKES_BYTES) {
         text_add(&expected, "a whole number above 0 and K, M, G or T (1500M, 4G)");
     } else if (row->type == TAKES_NUMBER && row->max == UINT64_MAX) {
-        text_addf(&expected, "a number from %" PRIu64 " on", row->min);
+        text_addf(&expected, "a number from %" PRIu64 " upwards", row->min);
     } else if (row->type == TAKES_NUMBER) {
         text_addf(&expected, "a number from %" PRIu64 " to %" PRIu64, row->min, row->max);
     } else {
@@ -242,7 +242,7 @@ static enum err store_value(struct options *self, const struct option_row *row, 
     /* All values of this type go to one list, whatever the option's name. */
     if (row->type == TAKES_TEXTS) {
         if (self->repeated_count == OPTIONS_REPEATED_MAX)
-            return err_describe(info, ERR_USAGE, "--%s: at most %d of them", row->name,
+            return err_describe(info, ERR_USAGE, "--%s: at most %d are allowed", row->name,
                                 OPTIONS_REPEATED_MAX);
         self->repeated[self->repeated_count++] = text;
     }
@@ -625,12 +625,12 @@ static enum err check_operand(const struct subcommand *command, const char *word
         return ERR_NONE;
     if (is_bundled(word))
         return err_describe(info, ERR_USAGE,
-                            "what the nodes run comes last: %s ... -- %.60s [ITS OPTIONS]",
+                            "the node program must come last: %s ... -- %.60s [ITS OPTIONS]",
                             subcommand_invocation(command).data, word);
 
     const struct line_text hint = suggest_operand(command, word);
     if (command_set.unknown_hint != NULL && hint.data[0] == '\0' && subcommand_find(word) == NULL)
-        return err_describe(info, ERR_USAGE, "there is no `%.60s` here; %s", word,
+        return err_describe(info, ERR_USAGE, "`%.60s` is not available in this build; %s", word,
                             command_set.unknown_hint);
     if (command == &cmd_dashboard)
         return reject_first_word(word, info);
@@ -639,7 +639,7 @@ static enum err check_operand(const struct subcommand *command, const char *word
 
     return err_describe(info, ERR_USAGE, "`%.60s` is not a system or an example program%s", word,
                         hint.data[0] != '\0' ? hint.data
-                                             : "; your own comes last, after two dashes");
+                                             : "; put your own program last, after two dashes");
 }
 
 /* Returns true if the property applies only to subjects that run in real time. */
@@ -722,9 +722,9 @@ static enum err check_operands(struct options *self, const struct subcommand *co
                    : err_describe(info, ERR_USAGE, "give either --scenario or `%.100s`",
                                   self->operands[0]);
     if (self->operand_count > operands_max)
-        return err_describe(
-            info, ERR_USAGE, "`%.60s` is one word too many; usage: %s [OPTIONS]%s%s",
-            self->operands[operands_max], subcommand_invocation(command).data, blank, syntax);
+        return err_describe(info, ERR_USAGE, "unexpected argument `%.60s`; usage: %s [OPTIONS]%s%s",
+                            self->operands[operands_max], subcommand_invocation(command).data,
+                            blank, syntax);
     if (self->operand_count > 0 || operands_max == 0 || syntax[0] == '[')
         return ERR_NONE;
 

@@ -23,9 +23,10 @@
 
 struct command_set command_set;
 
-static const struct option_row set_row = { "set", "NAME=VALUE",
-                                           "rare timers and bounds (ringleader list settings)",
-                                           .type = TAKES_SETTINGS };
+static const struct option_row set_row = {
+    "set", "NAME=VALUE", "set advanced timers and bounds (ringleader list settings)",
+    .type = TAKES_SETTINGS
+};
 static const struct option_row help_row = { "help", "", "show this help", .letter = 'h' };
 static const struct option_row version_row = { "version", "", "show the version", .letter = 'V' };
 

@@ -61,10 +61,9 @@ static bool matches(const struct settings *settings) {
 
 static void reject_command(struct run_draft *draft) {
     const char *command = draft->settings.programs.command;
-    const char *reason =
-        classify_files(command) == FILES_ADAPTER
-            ? "needs the whole program: run `make`"
-            : "may need the whole program: run `make`, or give a node program's path";
+    const char *reason = classify_files(command) == FILES_ADAPTER
+                             ? "needs the full build: run `make`"
+                             : "may need the full build: run `make`, or give a node program's path";
     diagnostics_add(draft->diagnostics, EXIT_USAGE, 0, 0,
                     text_temp("`%.100s` %s", command, reason));
 }
@@ -75,7 +74,7 @@ static bool wrote_header(const struct trace_header *header) {
 
 static const char *reject_header(const struct trace_header *header) {
     (void)header;
-    return "this trace needs the whole program: run `make`";
+    return "this trace needs the full build: run `make`";
 }
 
 static const struct subject_session session = { .matches = matches,

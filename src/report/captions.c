@@ -90,7 +90,7 @@ static const char *effect_on_disk(const struct command *command) {
     if (command->fails)
         return "could no longer sync to disk";
     if (command->hangs)
-        return "had to wait without end for each write to disk";
+        return "had to wait indefinitely for each write to disk";
     return "could write to disk as usual again";
 }
 
@@ -98,8 +98,8 @@ static const char *effect_on_disk(const struct command *command) {
 static const char *effect_on_nodes(const struct command *command) {
     switch (command->kind) {
     case COMMAND_KILL:
-        return command->mid_response ? "lost power in the middle of the next answer"
-                                     : "stopped at once, as in a power loss";
+        return command->mid_response ? "lost power in the middle of the next reply"
+                                     : "stopped immediately, as in a power loss";
     case COMMAND_CRASH:
         return "crashed, as with `kill -9` of all processes";
     case COMMAND_WIPE:
@@ -128,8 +128,8 @@ static const char *effect_on_nodes(const struct command *command) {
                                         : "got a clock that ran slow by that much";
     case COMMAND_CLOCK:
         return command->step_us == 0  ? "had the true time of day again"
-               : command->step_us > 0 ? "saw the time of day jump forward by so much"
-                                      : "saw the time of day jump back by so much";
+               : command->step_us > 0 ? "saw the time of day jump forward by that much"
+                                      : "saw the time of day jump back by that much";
     case COMMAND_DISK:
         return effect_on_disk(command);
     case COMMAND_SHUTDOWN:

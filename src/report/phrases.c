@@ -18,7 +18,7 @@
 static const struct report_phrases defaults = {
     .definition = {
         [SUMMARY_FAILOVER] =
-            "The longest time from a fault that struck the leader until another node led.",
+            "The longest time from a fault that affected the leader until another node led.",
         [SUMMARY_DOWNTIME] =
             "The total time in which no leader could act, after the first election.",
         [SUMMARY_SPLIT_BRAIN] = "The total time in which two nodes could both act as the leader.",
@@ -37,15 +37,14 @@ static const struct report_phrases defaults = {
         [SETTING_DRIFT] = "The error of the clocks that was allowed for, in parts per million.",
         [SETTING_BREAK] = "These rules of the election were switched off on purpose.",
         [SETTING_RING] = "The order in which messages went round the ring.",
-        [SETTING_UNSAFE] = "The timers did not fit each other, on purpose.",
+        [SETTING_UNSAFE] = "The timers violated the safety inequalities, on purpose.",
         [SETTING_PROGRAM] = "The command that each node ran.",
         [SETTING_NAMES] = "What the program calls node A.",
         [SETTING_LEADER_SENDS] = "A node counted as the leader when it sent such a message.",
-        [SETTING_OVERLAP] = ("The test fails if two nodes lead without durable terms, or "
-                            "acknowledge writes, at once for longer than this."),
+        [SETTING_OVERLAP] = ("The test fails if two nodes concurrently lead without durable terms, or acknowledge writes, for longer than this."),
         [SETTING_RECOVER] = ("The test fails if no node leads this long after the last fault, or "
                             "if a leader of an older term lingers for longer."),
-        [SETTING_STABLE] = "The test fails if a leader that reaches a majority does not stay.",
+        [SETTING_STABLE] = "The test fails if a leader that reaches a majority loses leadership.",
         [SETTING_MAX_DOWNTIME] = "The test fails if an outage lasts longer than this.",
     },
     .node_part = "a part",
@@ -87,7 +86,7 @@ struct report_phrases phrases_of(const struct trace_header *header) {
         self.definition[SUMMARY_FAILOVER] =
             "Every node that takes writes is a primary, so none has to take over from another.";
         self.definition[SUMMARY_SPLIT_BRAIN] =
-            "The total time in which primaries that were apart both acknowledged writes.";
+            "The total time in which partitioned primaries both acknowledged writes.";
     }
 
     for (enum property property = 0; property < PROPERTY_COUNT; property++)

@@ -406,8 +406,8 @@ static void draw(FILE *out, struct timeline_window window, int width, struct leg
 
     /* Without the style sheet, only the wide picture is shown. */
     print(out,
-          "<svg %s viewBox=\"0 0 %d %d\" role=\"img\" aria-label=\"A timeline of the roles of "
-          "the nodes. The story tells the same in words.\">\n",
+          "<svg %s viewBox=\"0 0 %d %d\" role=\"img\" aria-label=\"A timeline of the roles of the "
+          "nodes. The incident summary has the same as text.\">\n",
           width == WIDE ? "class=\"wide\"" : "class=\"narrow\" display=\"none\"", width,
           self.bottom + AXIS_HEIGHT);
     draw_shade(&self, TIMELINE_SPLIT_BRAIN, "split-shade");

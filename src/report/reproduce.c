@@ -180,7 +180,7 @@ static void add_step(struct document *document, struct step_due due, const char 
     else if (due.later_us > 0)
         text_addf(&when, "after %s", short_time(due.later_us).data);
     else
-        text_add(&when, "at once");
+        text_add(&when, "immediately");
 
     document_add(document, BLOCK_ROW, "%s\t%s", when.data, statement);
 }
@@ -296,7 +296,7 @@ const char *reproduce_unavailable_reason(const struct run_record *record) {
     if (header->engine == ENGINE_CHECK)
         return "The model checker chose the order of these events, which no scenario can do.";
     if (record->from_us > 0 || record->actions.dropped_count > 0)
-        return "The run was too long for all of its commands to be kept.";
+        return "The run was too long for all of its commands to be recorded.";
     return phrases_of(header).irreproducible_reason;
 }
 

@@ -121,10 +121,9 @@ static bool is_above_zero(const struct summary *summary, enum summary_metric met
 void sections_add_overlap_note(struct document *document, const struct summary *summary,
                                const struct trace_header *header) {
     if (summary->is_split_instantaneous) {
-        document_add_with_tone(
-            document, BLOCK_PARAGRAPH, TONE_STRONG,
-            "Two nodes claimed to lead at once, but the time in which both acted "
-            "as the leader is 0.");
+        document_add_with_tone(document, BLOCK_PARAGRAPH, TONE_STRONG,
+                               "Two nodes claimed to lead concurrently, but the time in which both "
+                               "acted as the leader is 0.");
         return;
     }
 
@@ -267,10 +266,9 @@ void sections_add_timeline(struct document *document, const struct run_record *r
     document_add_plots(document,
                        (struct timeline_window){ &record->timeline, record->from_us, until_us });
     if (record->from_us > 0)
-        document_add(
-            document, BLOCK_NOTE,
-            "The beginning of the run no longer fitted into the memory (--set memory). The "
-            "four numbers include it, but the timeline and the story do not.");
+        document_add(document, BLOCK_NOTE,
+                     "The beginning of the run no longer fitted into the memory (--set memory). "
+                     "The metrics include it, but the timeline and the incident summary do not.");
 }
 
 /* Adds a placeholder row if the list has dropped items just before item `index`. */
@@ -330,7 +328,7 @@ static void add_incident(struct document *document, const struct run_record *rec
     int count;
     const struct incident_step *step = run_record_steps(record, &count);
     if (count == 0) {
-        document_add(document, BLOCK_PARAGRAPH, "There is nothing to tell.");
+        document_add(document, BLOCK_PARAGRAPH, "There were no incidents.");
         return;
     }
 
@@ -359,7 +357,7 @@ void sections_add_history(struct document *document, const struct run_record *re
 }
 
 void sections_add_folded_history(struct document *document, const struct run_record *record) {
-    document_add(document, BLOCK_FOLD, "What was done, and the story");
+    document_add(document, BLOCK_FOLD, "What was done, and the incident summary");
     sections_add_actions(document, record);
     add_incident(document, record);
     document_add(document, BLOCK_FOLD_END, "%s", "");

@@ -224,7 +224,7 @@ static bool is_external_running(const struct system *self, uint8_t id) {
 /* Handles the frames and lines of an external sandbox.  Returns true if there may be more. */
 static bool receive_external(struct system *self, uint8_t id) {
     struct process *process = members_process(&self->members, id);
-    const char *name = id == EXTERNAL_APP ? "application's sandbox" : "outside client";
+    const char *name = id == EXTERNAL_APP ? "application's sandbox" : "external client";
     bool has_frames = true;
     for (int i = 0; i < FRAME_BATCH_MAX && has_frames; i++)
         has_frames = virtual_network_forward_external(&self->network, id);

@@ -58,7 +58,7 @@ void seek_continue(struct dashboard *d) {
         }
     }
 
-    status_message_info(d, "on the way to the moment that was asked for; any key stops here");
+    status_message_info(d, "fast-forwarding to the requested time; any key stops here");
 }
 
 void seek_begin(struct dashboard *d) {

@@ -219,7 +219,7 @@ static struct lesson_buttons follow_lesson(const struct dashboard *d,
     if (page.awaits != PAGE_GUESS)
         return (struct lesson_buttons){ .requested = -1 };
 
-    _Static_assert((int)CHOICES_MAX <= (int)BUTTON_COUNT, "a place for each");
+    _Static_assert((int)CHOICES_MAX <= (int)BUTTON_COUNT, "a slot for each choice");
     for (int i = 0; i < BUTTON_COUNT; i++) {
         if (i < page.choice_count)
             shown[i] = (struct shown_button){ '1' + i, page.choice[i], true };
@@ -438,7 +438,7 @@ void screen_reader_write(const struct dashboard *d, bool was_key_pressed, struct
     write_incident(&incident, "", json);
     if (d->comparison != NULL)
         write_incident(&comparison_view(d->comparison, d->now_us)->incident,
-                       "in the second cluster ", json);
+                       "in the comparison cluster ", json);
 
     writer_end(json);
 }

@@ -8,7 +8,7 @@
     X(EXIT_VIOLATED, 1, "a property was violated or an expectation failed")                        \
     X(EXIT_USAGE, 2, "bad usage or a bad scenario or trace; nothing was checked")                  \
     X(EXIT_INCONCLUSIVE, 3,                                                                        \
-      "the result is incomplete: a limit was reached, a trace is cut short, or a property of "     \
+      "the result is incomplete: a limit was reached, a trace is truncated, or a property of "     \
       "--require was not checked")                                                                 \
     X(EXIT_ENVIRONMENT, 4, "a system error: terminal, descriptors, threads, memory, disk")
 
@@ -24,7 +24,7 @@ enum { EXIT_SIGNAL_BASE = 128 }; /* exit code after signal n: 128 + n */
     X(ERR_USAGE, EXIT_USAGE, "bad usage")                                                          \
     X(ERR_TRACE, EXIT_USAGE, "bad trace")                                                          \
     X(ERR_START_FAILED, EXIT_USAGE, "the nodes have not started")                                  \
-    X(ERR_TRUNCATED, EXIT_INCONCLUSIVE, "the trace was cut short")                                 \
+    X(ERR_TRUNCATED, EXIT_INCONCLUSIVE, "the trace is truncated")                                  \
     X(ERR_BUDGET, EXIT_INCONCLUSIVE, "budget exhausted")                                           \
     X(ERR_BUSY, EXIT_INCONCLUSIVE, "the machine is too busy")                                      \
     X(ERR_NO_FD, EXIT_ENVIRONMENT, "no file descriptors left")                                     \
@@ -34,7 +34,7 @@ enum { EXIT_SIGNAL_BASE = 128 }; /* exit code after signal n: 128 + n */
     X(ERR_UNSUPPORTED, EXIT_ENVIRONMENT, "this machine cannot run such nodes")                     \
     X(ERR_READ, EXIT_ENVIRONMENT, "cannot read")                                                   \
     X(ERR_WRITE, EXIT_ENVIRONMENT, "cannot write")                                                 \
-    X(ERR_PIPE_CLOSED, EXIT_PASS, "the reader of our output went away")
+    X(ERR_PIPE_CLOSED, EXIT_PASS, "the output pipe was closed")
 
 enum err {
 #define X(symbol, code, help) symbol,

@@ -17,19 +17,18 @@
     X(NEEDS_RECOVER, "give --recover")                                                             \
     X(NEEDS_STABLE, "give --stable")                                                               \
     X(UNSETTLED, "no leader had an undisturbed majority")                                          \
-    X(NEEDS_RUNS, "that takes runs, and not the model checker")                                    \
-    X(NOT_SELECTED, "--set property names others")                                                 \
+    X(NEEDS_RUNS, "needs runs, not the model checker")                                             \
+    X(NOT_SELECTED, "not selected by --set property")                                              \
     X(NEEDS_LIVENESS, "give --set liveness")                                                       \
     X(STOPPED, "the search was stopped")                                                           \
-    X(DEPENDS_ON_SEED, "the answers depend on `seed`, whose values are not explored")              \
+    X(DEPENDS_ON_SEED, "the responses depend on `seed`, whose values are not explored")            \
     X(TOO_MANY_SUCCESSORS, "some states have too many successors to try them all")                 \
     X(TIME_BOUND, "the search with a clock ends at a fixed time")                                  \
     X(BOUNDS, "no node leads within the bounds of the search")                                     \
-    X(NONDETERMINISTIC,                                                                            \
-      "the same lines get different answers, as with a clock or random numbers of the program's "  \
-      "own (use `now_ms` and `seed`)")                                                             \
+    X(NONDETERMINISTIC, "the same input gets different responses, as with the program's own "      \
+                        "clock or random numbers (use `now_ms` and `seed`)")                       \
     X(NO_QUORUM, "the quorum is `none`")                                                           \
-    X(TIMERS, "the timers do not fit each other")                                                  \
+    X(TIMERS, "the timers are inconsistent")                                                       \
     X(PERSISTENT_FAULT, "a fault lasts to the end of the run")                                     \
     X(NEEDS_OVERLAP, "give --overlap")                                                             \
     X(NOT_STARTED, "the cluster has not started")

@@ -49,10 +49,10 @@ enum condition_flag {
 /* X(symbol, keyword, arguments, flags, argument syntax, help) */
 #define CONDITIONS(X)                                                                              \
     X(LEADER, "leader", LEADER, NEEDS_LEADER, " [WHO] [in WHO...]",                                \
-      "some node (of WHO; among WHO...) leads: holds an unexpired lease, or says so")              \
+      "some node (of WHO; among WHO...) leads: holds an unexpired lease, or claims to lead")       \
     X(NO_LEADER, "no leader", GROUP, 0, " [in WHO...]", "nobody (among WHO...) leads")             \
     X(SINGLE, "single leader", NOTHING, NEEDS_LEADER, "",                                          \
-      "exactly one node that is awake claims to lead; of many primaries, none are apart")          \
+      "exactly one awake node claims to lead; multiple primaries are not partitioned")             \
     X(AGREEMENT, "agreement", GROUP, NEEDS_LEADER, " [in WHO...]",                                 \
       "all nodes (among WHO...) that are not down or paused follow one leader that reaches them")  \
     X(READY, "ready", NODES, 0, " [WHO]",                                                          \
@@ -60,18 +60,18 @@ enum condition_flag {
     X(STABLE, "stable", NOTHING, NEEDS_LEADER | NEEDS_FOR, " for D",                               \
       "someone leads, and keeps leading without its lease ever expiring, for D")                   \
     X(ROLE, "role", ROLE, 0, " WHO ROLE",                                                          \
-      "each of WHO is follower, pre-candidate, candidate, leader, down, paused, "                  \
-      "or a word of its own")                                                                      \
+      "each of WHO is follower, pre-candidate, candidate, leader, down, paused, or in a custom "   \
+      "role")                                                                                      \
     X(TERM, "term", TERM, 0, " [WHO >=] K", "some node, or each of WHO, has reached term K")       \
     X(LEASE, "lease", LIMIT, 0, " < D", "a leader's lease lasts less than D")                      \
     X(VIOLATION, "violation", PROPERTY, 0, " [PROPERTY]",                                          \
       "the property (or any) is violated; a run that expects it does not fail")                    \
     X(WRITE_REFUSED, "write refused", NOTHING, 0, "",                                              \
-      "a write is refused for its fencing token, after the line before was carried out")           \
+      "a write is refused for its fencing token, after the previous line was executed")            \
     X(OUTAGE, "outage below", DURATION, EXPECT_ONLY | WAITS_AFTER_EXIT, " D",                      \
       "every outage was shorter than D, since the last such line or the start")                    \
     X(NEVER, "never leader", GROUP, EXPECT_ONLY | IS_INVARIANT, " [in WHO...]",                    \
-      "nobody (of WHO...) leads until the run ends, or `for D`; the lines below go on meanwhile")  \
+      "nobody (of WHO...) leads until the run ends, or `for D`; later lines run meanwhile")        \
     X(NO_SPLIT_BRAIN, "no split brain", NOTHING, EXPECT_ONLY | CHECKS_HISTORY, "",                 \
       "the run has had none so far")
 

@@ -34,8 +34,8 @@ enum {
 };
 
 #define SCENARIO_ONLY_EXAMPLES                                                                     \
-    "a file can only name a program of the gallery (ringleader list nodes); any other is chosen "  \
-    "on the command line: ringleader ... -- PROGRAM"
+    "a file can only name an example program (ringleader list nodes); any other is chosen on the " \
+    "command line: ringleader ... -- PROGRAM"
 
 struct scenario_line {
     struct duration time; /* since the start or, if relative, since the previous line finished */

@@ -41,7 +41,8 @@
     X(RING, AT(ring), OTHER, "ring", 0, "ORDER",                                                   \
       "all nodes in ring order: A C B, or as one word A+C+B")                                      \
     X(NAME, AT(name), WORD, "name", 0, "WORD", "the scenario's name")                              \
-    X(UNSAFE, AT(unsafe), FLAG, "unsafe", 0, "", "allow timers that break the inequalities")       \
+    X(UNSAFE, AT(unsafe), FLAG, "unsafe", 0, "",                                                   \
+      "allow timers that violate the safety inequalities")                                         \
     X(PROGRAM, AT(programs.command), COMMAND, "program", 0, "COMMAND",                             \
       "what each node runs instead of the built-in election; on the command line after --")        \
     X(NAMES, AT(programs.names), WORD, "names", 0, "NAMES",                                        \
@@ -49,15 +50,15 @@
     X(LEADER_SENDS, AT(programs.leader_sends), WORD, "leader-sends", 0, "TYPE",                    \
       "a message that only leaders send, for programs that report no role")                        \
     X(OVERLAP, AT(programs.overlap_us), LIMIT, "overlap", 0, "DUR",                                \
-      "how long two may lead without terms, or work, at once")                                     \
+      "maximum time with two active leaders (without terms) or workers")                           \
     X(RECOVER, AT(programs.recover_us), TIMER, "recover", 0, "DUR",                                \
-      "fail without a single leader this soon after a fault")                                      \
+      "fail unless there is a single leader this soon after a fault")                              \
     X(VOTERS, AT(programs.voters), LIST, "voters", 0, "NODES",                                     \
-      "which nodes of a program or real system vote: A,B,C (default: as they say, or all)")        \
+      "which nodes of a program or real system vote: A,B,C (default: as they report, or all)")     \
     X(STABLE, AT(programs.stable), FLAG, "stable", 0, "",                                          \
-      "fail if a leader that reaches a majority does not stay")                                    \
+      "fail if a leader that reaches a majority loses leadership")                                 \
     X(MAX_DOWNTIME, AT(max_downtime_us), TIMER, "max-downtime", 0, "DUR",                          \
-      "fail if any one stretch of downtime is longer than this")
+      "fail if any single period of downtime is longer than this")
 
 enum setting {
 #define X(symbol, ...) SETTING_##symbol,

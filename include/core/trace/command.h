@@ -47,14 +47,14 @@ enum command_trait {
 /* Columns: symbol, keyword, shape, traits, syntax, help. */
 #define COMMANDS(X)                                                                                \
     X(KILL, "kill", SHAPE_NODES, NEEDS_LIVE_NODE, "kill WHO... [mid-answer]",                      \
-      "the node stops at once, as in a power loss; with mid-answer, a program is killed between "  \
-      "two lines "                                                                                 \
-      "of an answer: not always the next, never one of a single line, mostly one that stores")     \
+      "the node stops immediately, as in a power loss; with mid-answer, a program is killed "      \
+      "between two lines of a response: not always the next response, never a one-line response, " \
+      "usually one that stores")                                                                   \
     X(CRASH, "crash", SHAPE_NODES, NEEDS_LIVE_NODE, "crash WHO...",                                \
       "a real system's processes get SIGKILL, and the kernel closes their connections; for other " \
       "nodes it is `kill`")                                                                        \
     X(WIPE, "wipe", SHAPE_NODES, 0, "wipe WHO...",                                                 \
-      "the node's next start finds an empty disk; a node that runs goes on until it is stopped")   \
+      "the node's next start finds an empty disk; a running node continues until it is stopped")   \
     X(REVIVE, "revive", SHAPE_NODES, ENDS_FAULT, "revive WHO...",                                  \
       "the node starts again with what it had stored, unless that was wiped")                      \
     X(PAUSE, "pause", SHAPE_NODES, NEEDS_LIVE_NODE, "pause WHO... [before-write]",                 \
@@ -79,8 +79,8 @@ enum command_trait {
     X(CUT, "cut", SHAPE_CUT, CUTS_LINKS, "cut WHO WHO | cut WHO > WHO",                            \
       "one link fails, in both directions or in one")                                              \
     X(HOLD, "hold", SHAPE_CUT, CUTS_LINKS, "hold WHO WHO | hold WHO > WHO",                        \
-      "a link between programs keeps its messages, also those on their way, and delivers them "    \
-      "when it is healed; a link that is cut or held already stays as it is")                      \
+      "a link between programs queues its messages, including those in flight, and delivers them " \
+      "when it is healed; a link that is already cut or held is unchanged")                        \
     X(DELAY, "delay", SHAPE_DURATION, 0, "delay DUR [WHO > WHO]",                                  \
       "each message takes this much longer")                                                       \
     X(LOSS, "loss", SHAPE_PERCENT, 0, "loss PERCENT [WHO > WHO]",                                  \
@@ -98,7 +98,7 @@ enum command_trait {
       "full \"TEXT\" only for such paths), hangs, or works again")                                 \
     X(SHUTDOWN, "shutdown", SHAPE_NODES, NEEDS_LIVE_NODE, "shutdown WHO...",                       \
       "graceful shutdown of a node of a real system, with SIGTERM")                                \
-    X(NOTE, "note", SHAPE_TEXT, IS_PASSIVE, "note TEXT", "add a remark to the trace")
+    X(NOTE, "note", SHAPE_TEXT, IS_PASSIVE, "note TEXT", "add a note to the trace")
 
 enum command_kind {
 #define X(symbol, ...) COMMAND_##symbol,
@@ -238,13 +238,14 @@ bool command_warn(const struct command *command, uint32_t bound_ppm, struct text
 
 /* Selectors: keywords that stand for nodes.  Columns: symbol, keyword, help. */
 #define SELECTORS(X)                                                                               \
-    X(LEADER, "leader", "who leads now")                                                           \
+    X(LEADER, "leader", "the current leader")                                                      \
     X(FOLLOWER, "follower", "the first node after the leader that runs and reaches it now")        \
     X(NEXT, "next", "the node after the leader")                                                   \
     X(OTHERS, "others", "all but the leader")                                                      \
     X(OLD_LEADER, "old-leader",                                                                    \
-      "the one that `others` leaves out: who led at the last fault on a leader")                   \
-    X(MINORITY, "minority", "the leader and those after it, the most that are fewer than half")    \
+      "the node that `others` leaves out: the leader at the last fault on a leader")               \
+    X(MINORITY, "minority",                                                                        \
+      "the leader and the nodes after it, as many as possible while fewer than half")              \
     X(MAJORITY, "majority", "the rest")                                                            \
     X(STORE, "store", "the nodes whose role is `store`; the words above never mean them")          \
     X(STORE_LEADER, "store leader", "the node that leads the store, or its only node")             \
@@ -277,7 +278,7 @@ enum {
 };
 
 /* Appended to the error message when `minority` matches no node. */
-#define NO_MINORITY_HINT ": a `minority` takes three voters; try `old-leader`"
+#define NO_MINORITY_HINT ": a `minority` needs three voters; try `old-leader`"
 
 /* The parts of a statement that are resolved at execution time; all zero if there are none. */
 struct unresolved {

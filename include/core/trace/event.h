@@ -36,7 +36,8 @@ enum event_trait {
     X(FOLLOW, "follow", IS_STEP_OUTPUT, "the node acknowledges a leader")                          \
     X(RELEASE, "release", IS_STEP_OUTPUT,                                                          \
       "the node's vote expired early: its leader has resigned (rule 9)")                           \
-    X(LEADER_WRITE, "leader_write", IS_ROUTINE, "the leader sent a write, while its lease ran")    \
+    X(LEADER_WRITE, "leader_write", IS_ROUTINE,                                                    \
+      "the leader sent a write while its lease was valid")                                         \
     X(WRITE, "write", 0, "the shared resource answered a leader's write")                          \
     X(SEND, "send", IS_STEP_OUTPUT | IS_ROUTINE, "a message left")                                 \
     X(DELIVER, "deliver", IS_ROUTINE, "a message arrived")                                         \
@@ -44,11 +45,11 @@ enum event_trait {
     X(SKIP, "skip", 0, "a node did not answer and was skipped (rule 7)")                           \
     X(MEMBERSHIP, "membership", IS_CLUSTER_WIDE,                                                   \
       "the membership changed, or a node waits to join or leave")                                  \
-    X(COMMAND, "command", 0, "a statement was carried out")                                        \
+    X(COMMAND, "command", 0, "a statement was executed")                                           \
     X(EXPECT, "expect", IS_CLUSTER_WIDE, "an expectation was met or failed")                       \
     X(VIOLATION, "violation", IS_CLUSTER_WIDE, "a property does not hold")                         \
-    X(CLOCK, "clock", IS_CLUSTER_WIDE, "time in which the process did not run was left out")       \
-    X(ALARM, "alarm", IS_ROUTINE, "a node's program is woken, as it had asked")                    \
+    X(CLOCK, "clock", IS_CLUSTER_WIDE, "time in which the process did not run was skipped")        \
+    X(ALARM, "alarm", IS_ROUTINE, "a timer of a node's program fired")                             \
     X(STORE, "store", IS_STEP_OUTPUT, "a node's program wrote to its stable storage")              \
     X(HANG, "hang", IS_STEP_OUTPUT,                                                                \
       "a node's program waits for a disk that hangs, until its next `store`")                      \
@@ -56,7 +57,7 @@ enum event_trait {
     X(READY, "ready", IS_CLUSTER_WIDE,                                                             \
       "the cluster has started: scenarios and measurements begin")                                 \
     X(VOTERS, "voters", IS_STEP_OUTPUT, "a node reports who the voters are, as it sees them")      \
-    X(BUSY, "busy", IS_CLUSTER_WIDE | IS_ROUTINE, "a process of the run waited for a core")
+    X(BUSY, "busy", IS_CLUSTER_WIDE | IS_ROUTINE, "a process of the run waited for a CPU")
 
 enum event_kind {
 #define X(symbol, ...) EVENT_##symbol,

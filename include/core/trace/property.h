@@ -31,11 +31,11 @@ enum {
     X(VOTE_AND_TERM, "S3", "vote-and-term", "vote and term", "wrong vote or term",                 \
       "a node votes for one leader per term; its term never falls; granted terms rise",            \
       IS_SAFETY | IS_MODEL_CHECKED | NEEDS_TERMS)                                                  \
-    X(QUORUM_CERTIFICATE, "S4", "quorum-certificate", "quorum certificate", "lease lacks votes",   \
-      "every lease rests on the votes of a quorum, given in its term",                             \
+    X(QUORUM_CERTIFICATE, "S4", "quorum-certificate", "quorum certificate", "too few votes",       \
+      "every lease is backed by a quorum of votes from its term",                                  \
       IS_SAFETY | NEEDS_QUORUM | IS_MODEL_CHECKED)                                                 \
     X(LEASE_WITHIN_VOTES, "S5", "lease-within-votes", "lease within votes", "lease is too long",   \
-      "a lease expires before the votes that it rests on",                                         \
+      "a lease expires before the votes that back it",                                             \
       IS_SAFETY | NEEDS_QUORUM | IS_MODEL_CHECKED)                                                 \
     X(KNOWN_LEADER, "S6", "known-leader", "known leader", "follows non-leader",                    \
       "a node only follows a leader that has sent it a heartbeat", IS_SAFETY | IS_MODEL_CHECKED)   \
@@ -43,7 +43,7 @@ enum {
       "what arrives was sent, in order, and not across a partition or at a node that is down",     \
       IS_SAFETY)                                                                                   \
     X(FENCING, "S8", "fencing", "fencing", "fencing failed",                                       \
-      "a write shows its lease's term; accepted terms never fall, and each has one leader",        \
+      "a write carries its lease's term; accepted terms never fall, and each has one leader",      \
       IS_SAFETY | IS_MODEL_CHECKED)                                                                \
     X(RECOVERY, "L1", "recovery", "recovery", "recovery too slow",                                 \
       "once faults stop, a connected quorum agrees on a leader in time",                           \
@@ -54,7 +54,7 @@ enum {
       "a rejoining node or a killed follower does not disturb a leader",                           \
       IS_LIVENESS | NEEDS_QUORUM)                                                                  \
     X(NODE_PROTOCOL, "N1", "node-protocol", "node protocol", "a program fails",                    \
-      "a node's program keeps to the protocol and does not exit", 0)                               \
+      "a node's program follows the protocol and does not exit", 0)                                \
     X(DOWNTIME_LIMIT, "O1", "downtime-limit", "downtime limit", "outage is too long",              \
       "with `max-downtime`: no outage is longer than that", ON_REQUEST)
 

@@ -91,4 +91,4 @@ const struct subject *subject_by_name(const char *name);
 /* Asserts at compile time that `type` fits into the private data of `holder_type`. */
 #define PRIVATE_DATA_FITS(type, holder_type)                                                       \
     _Static_assert(sizeof(type) <= sizeof((holder_type *)0)->private_data,                         \
-                   #holder_type " needs more room")
+                   #holder_type " needs more private storage")

@@ -10,8 +10,8 @@
 #include "systems/node/member.h"
 
 static const struct option_row exec_options[] = {
-    { "run", "PID", "the ringleader process whose cluster is meant, if several run", TAKES_NUMBER,
-      .min = 1, .max = INT32_MAX },
+    { "run", "PID", "select the cluster by ringleader's process ID", TAKES_NUMBER, .min = 1,
+      .max = INT32_MAX },
     { 0 },
 };
 

@@ -34,30 +34,30 @@ static const struct option_row output_options[] = {
     REPORT_OPTION,
     FORCE_OPTION,
     QUIET_OPTION,
-    { "verbose", "", "tell everything; -vv prints every event of a trace", .letter = 'v',
+    { "verbose", "", "show all details; -vv prints every event of a trace", .letter = 'v',
       .needs = NEEDS(FILES), .conflicts_with = "quiet" },
     { 0 },
 };
 
 static const struct option_row trace_options[] = {
     REQUIRE_OPTION,
-    { "at", "DUR", "say why each node leads or does not at this time", TAKES_DURATION,
-      .needs = NEEDS(TRACES), .conflicts_with = "event" },
-    { "node", "X", "say it of this node only; without --at, at the end", .needs = NEEDS(TRACES),
+    { "at", "DUR", "explain each node's role at this time", TAKES_DURATION, .needs = NEEDS(TRACES),
       .conflicts_with = "event" },
-    { "event", "N", "say why the event with this number (`seq`) happened", TAKES_NUMBER,
+    { "node", "X", "explain only this node (at the end, unless --at is given)",
+      .needs = NEEDS(TRACES), .conflicts_with = "event" },
+    { "event", "N", "explain the event with sequence number N (`seq`)", TAKES_NUMBER,
       .is_setting = true, .min = 1, .max = UINT64_MAX, .needs = NEEDS(TRACES) },
     { 0 },
 };
 
 static const struct option_row log_options[] = {
-    { "system", "NAME", .help = "which system, if the logs are of several, such as etcd",
+    { "system", "NAME", .help = "select a system in mixed logs, such as etcd",
       .needs = NEEDS(FILES) | NEEDS(LOGS) },
-    { "group", "NAME", .help = "which queue, stream or lease, if the logs have several",
+    { "group", "NAME", .help = "select a queue, stream or lease in the logs",
       .needs = NEEDS(FILES) | NEEDS(LOGS) },
-    { "rules", "FILE", .help = "what your own lines mean (ringleader help log-rules)",
+    { "rules", "FILE", .help = "load custom log rules (ringleader help log-rules)",
       .needs = NEEDS(LOGS) },
-    { "line", "LINE", .help = "say how this line of a log is understood" },
+    { "line", "LINE", .help = "show how one log line is parsed" },
     { 0 },
 };
 
@@ -105,8 +105,7 @@ static int write_analysis_report(const struct analysis *analysis,
 
     struct document report = { 0 };
     struct timeline timeline = { 0 };
-    sections_add_title(&report, text_temp("What the logs of %s say", log_report_title(analysis)),
-                       "");
+    sections_add_title(&report, text_temp("Log analysis of %s", log_report_title(analysis)), "");
     log_report_add(&report, analysis, LOG_REPORT_ALL, &timeline);
     document_add(&report, BLOCK_HEADING, "How to repeat it");
     document_add(&report, BLOCK_PARAGRAPH, "This reads the same files again:");
@@ -202,7 +201,7 @@ static int explain_main(const struct options *options) {
 const struct subcommand cmd_explain = {
     .name = "explain",
     .operands = "[LOG...|TRACE...|RESULTS...]",
-    .summary = "tell what happened, from logs, traces or saved results",
+    .summary = "explain logs, traces or saved results",
     .options = { trace_options, log_options, output_options },
     .settings = TRACE_LIMITS,
     .restricted = { TRACE_LIMITS, NEEDS(TRACES) },

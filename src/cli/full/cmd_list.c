@@ -61,9 +61,8 @@ static void list_scenarios(struct manual *out) {
     }
 
     free(scenario);
-    manual_lines(out,
-                 "A scenario with * needs the built-in election, and one with + demands more than "
-                 "every correct election gives. The others suit any nodes.\n");
+    manual_lines(out, "* needs the built-in election. + requires more than a correct election "
+                      "guarantees. The other scenarios work with any nodes.\n");
 }
 
 /* Lists the example node programs, except the last entries, which are internal. */
@@ -140,10 +139,10 @@ static void list_systems(struct manual *out) {
 }
 
 static void list_break_hints(struct manual *out) {
-    manual_heading(out, "Finding the mistake");
+    manual_heading(out, "Finding the bug");
     manual_wrap(out, "",
-                "`ringleader test --break RULE` stops at the first property that is violated, "
-                "which may be another. These rules matter so seldom that it needs more:");
+                "`ringleader test --break RULE` stops at the first violation, which may be of "
+                "another property. These rules rarely matter, so they need extra options:");
     manual_row(out, "extinction",
                "--only model -n 2 --quorum majority --break direct-messages+give-way");
     manual_row(out, "higher-term-when-free", "--only model --quorum majority");
@@ -187,16 +186,15 @@ static const struct list {
     int width;                         /* of manual_row()'s first column */
 } lists[] = {
     { "scenarios", "built-in scenarios, which can be run by name", list_scenarios, .width = 34 },
-    { "nodes", "example programs for the nodes: ringleader NAME", list_nodes, .width = 22 },
+    { "nodes", "example node programs (run one with: ringleader NAME)", list_nodes, .width = 22 },
     { "systems", "real systems and stores, and how to install them", list_systems, .width = 15 },
-    { "settings", "what --set and scenarios can set, with the defaults", help_settings,
+    { "settings", "settings for --set and scenarios, with their defaults", help_settings,
       .width = 28 },
     { "keys", "keys of the dashboard", reference_keys, .width = 13 },
     { "properties", "the properties that are checked in every run", help_properties, .width = 26 },
-    { "rules", "rules that --break can switch off, and the whole protocol", list_rules,
-      .width = 22 },
+    { "rules", "rules that --break can disable, and the full protocol", list_rules, .width = 22 },
     { "statements", "statements of the scenario language", help_statements, .width = 28 },
-    { "events", "events of a trace, each with its fields", list_events, .width = 20 },
+    { "events", "trace events and their fields", list_events, .width = 20 },
     { "reference", "all commands, statements and keys as Markdown", .print = help_reference },
     { "completion-bash", .help = "for bash: `. <(ringleader list completion-bash)`" },
     { "completion-fish", .help = "for fish: `ringleader list completion-fish | source`" },
@@ -227,9 +225,8 @@ static int list_main(const struct options *options) {
     while (list->name != NULL && !text_equal(list->name, name))
         list++;
     if (list->name == NULL)
-        return setup_usage_error(
-            "list: there is no `%.60s`%s (`ringleader list` says what there is)", name,
-            subcommand_suggest(&cmd_list, name).data);
+        return setup_usage_error("list: unknown list `%.60s`%s (`ringleader list` shows them all)",
+                                 name, subcommand_suggest(&cmd_list, name).data);
     if (list->print == NULL) {
         print_lines(stdout, help_text(name));
         return EXIT_PASS;

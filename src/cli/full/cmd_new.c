@@ -123,7 +123,7 @@ const struct subcommand cmd_new = {
     .operands = "FILE",
     .operands_help = "the name of a file",
     .example = "node.py",
-    .summary = "write a node program or a scenario to start from",
+    .summary = "create a node program or a scenario from a template",
     .takes_program = true,
     .main = new_main,
 };

@@ -20,24 +20,23 @@ enum { LINKS_MAX = NODES_MAX * NODES_MAX };
 _Static_assert((int)SURVEY_FAULTS_MAX <= (int)OPTION_CHOICES_MAX, "--only names each fault");
 
 static const struct option_row survey_options[] = {
-    { "fault-time", "DUR",
-      "hold each fault for at least this long; a service's no-fault row waits so long",
+    { "fault-time", "DUR", "minimum duration of each fault, and of a service's no-fault row",
       TAKES_DURATION, .min = 1, .is_setting = true },
     { "only", "FAULT", "measure only these faults, such as kill,partition,pause", TAKES_CHOICES,
       .choice_at = survey_fault_name },
-    { "links", "N", "give link-cut at most N rows (default: one for each link that differs)",
+    { "links", "N", "maximum number of link-cut rows (default: one per distinct link)",
       TAKES_NUMBER, .min = 1, .max = LINKS_MAX, .is_setting = true, .needs = NEEDS(LINK_CUT) },
     REPEAT_OPTION,
     CLUSTER_JOBS_OPTION,
     SHARD_OPTION,
     RESULTS_FORMAT_OPTION,
     REPORT_OPTION,
-    { "trace", "FILE", .help = "write all events of each row; % becomes its name" },
+    { "trace", "FILE", .help = "write each row's events to FILE (% = row name)" },
     KEEP_RUNS_OPTION,
     FORCE_OPTION,
-    { "quiet", "", "show no progress", .letter = 'q' },
-    { "verbose", "", "also print the details of every row, with the evidence of each phase",
-      .letter = 'v', .needs = NEEDS(TEXT) },
+    { "quiet", "", "do not show progress", .letter = 'q' },
+    { "verbose", "", "show each row's details and the evidence for each phase", .letter = 'v',
+      .needs = NEEDS(TEXT) },
     { 0 },
 };
 
@@ -128,7 +127,7 @@ static int survey_main(const struct options *options) {
 const struct subcommand cmd_survey = {
     .name = "survey",
     .operands = "",
-    .summary = "measure what each fault costs a real system or your service",
+    .summary = "measure the impact of each fault on a real system or your service",
     .options = { survey_options },
     .settings = SETTING_BIT(NODES) | SETTING_BIT(MAX_DOWNTIME) | SETTING_BIT(VOTERS) |
                 SETTING_BIT(OVERLAP) | SETTING_BIT(RECOVER) | SETTING_BIT(NAMES) |

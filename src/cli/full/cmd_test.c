@@ -40,39 +40,38 @@
 
 static const struct option_row test_options[] = {
     { "time", "DUR",
-      "how long to search (default: " STRINGIFY(SIMULATED_TIME_S) "s; for real clusters " STRINGIFY(
-          CLUSTERS_TIME_MINUTES) "m)",
+      "time limit for the search (default: " STRINGIFY(
+          SIMULATED_TIME_S) "s; for real clusters " STRINGIFY(CLUSTERS_TIME_MINUTES) "m)",
       TAKES_DURATION, .min = 1 },
-    { "only", "SEARCH", "only these searches: scenarios, random, model", TAKES_CHOICES,
+    { "only", "SEARCH", "run only these searches: scenarios, random, model", TAKES_CHOICES,
       .choices = WORD_LIST("scenarios", "random", "model") },
-    { "nodes", "N|A..B", "2 to 10 nodes, or a range to draw from", TAKES_RANGE, 'n',
+    { "nodes", "N|A..B", "number of nodes (2 to 10), or a range to choose from", TAKES_RANGE, 'n',
       .default_value = "2..10", .min = NODES_MIN, .max = NODES_MAX },
-    { "seed", "S", "play the random faults of this one seed", TAKES_NUMBER, .max = UINT64_MAX - 1,
+    { "seed", "S", "run the random faults of seed S only", TAKES_NUMBER, .max = UINT64_MAX - 1,
       .needs = NEEDS(TIMED_RUNS) },
-    { "seeds", "A..B", "play those of all these seeds, however long it takes", TAKES_RANGE,
+    { "seeds", "A..B", "run all seeds from A to B, without a time limit", TAKES_RANGE,
       .max = UINT64_MAX - 1, .needs = NEEDS(RANDOM), .conflicts_with = "seed" },
-    { "tell", "MESSAGE", "JSON that programs may get at any time (repeatable)", TAKES_TEXTS,
+    { "tell", "MESSAGE", "send this JSON to programs at random times (repeatable)", TAKES_TEXTS,
       .needs = NEEDS(SIMULATED) | NEEDS(PROGRAM) | NEEDS(SEARCH) },
     { "lasting", "no|yes|only",
-      "give programs cuts and crashes that are never repaired (default: with --recover)",
+      "inject permanent link cuts and crashes into programs (default: with --recover)",
       TAKES_CHOICE, .choices = WORD_LIST("no", "yes", "only"), .is_setting = true,
       .needs = NEEDS(SIMULATED) | NEEDS(PROGRAM) | NEEDS(RANDOM) },
-    { "fault-time", "DUR",
-      "how long the faults of a simulated run go on (default: a few failovers)", TAKES_DURATION,
-      .min = 1, .is_setting = true,
+    { "fault-time", "DUR", "length of a simulated run's fault phase (default: a few failovers)",
+      TAKES_DURATION, .min = 1, .is_setting = true,
       .needs = NEEDS(SIMULATED) | NEEDS(SEARCH) | NEEDS(RANDOM_OR_PROGRAM) },
-    { "shrink", "yes|no", "with no, a failure is told as it was found", TAKES_CHOICE,
+    { "shrink", "yes|no", "shrink a failure before reporting it", TAKES_CHOICE,
       .choices = WORD_LIST("yes", "no"), .is_setting = true, .needs = NEEDS(SEARCH) },
     CLUSTER_JOBS_OPTION,
     SHARD_OPTION,
     REQUIRE_OPTION,
     RESULTS_FORMAT_OPTION,
     REPORT_OPTION,
-    { "trace", "FILE", .help = "also write the trace of the failure here (- = stdout)" },
-    { "keep", "DIR", .help = "keep the failure in this folder" },
+    { "trace", "FILE", .help = "also write the failure's trace to FILE (- = stdout)" },
+    { "keep", "DIR", .help = "save the failure in DIR" },
     FORCE_OPTION,
     QUIET_OPTION,
-    { "verbose", "", "the worst numbers, and what was never seen", .letter = 'v',
+    { "verbose", "", "show worst-case metrics and coverage gaps", .letter = 'v',
       .needs = NEEDS(TEXT) },
     { 0 },
 };
@@ -187,9 +186,9 @@ static int prepare_clusters(const struct options *options, struct test_request *
         return setup_usage_error(
             "test: `stable` is for simulations, not for a real system or a service");
     if (request->searches != 1 << SEARCH_RANDOM)
-        return setup_usage_error("test: a real system or a service gets only random faults");
+        return setup_usage_error("test: a real system or a service supports only random faults");
     if (request->has_nodes && request->nodes.first != request->nodes.last)
-        return setup_usage_error("test: a real system or a service has one number of nodes");
+        return setup_usage_error("test: a real system or a service needs a fixed number of nodes");
 
     if (request->has_nodes) {
         settings.specified |= SETTING_BIT(NODES);
@@ -205,7 +204,7 @@ static int prepare_simulation(const struct options *options, struct test_request
     struct settings settings = options->settings;
     if (request->permanent_faults != PERMANENT_NO && request->faults_us > 0)
         return setup_usage_error(
-            "test: `fault-time` ends all faults, so it cannot go with `lasting`");
+            "test: `fault-time` ends all faults, so it cannot be combined with `lasting`");
 
     const int code = check_messages(request);
     if (code != EXIT_PASS)

@@ -193,10 +193,10 @@ static enum err read_logs(struct explain_input *self, const struct explain_reque
     enum err err = logs_load(&self->reader, request->rules, info);
     const char *system = request->analysis.system;
     if (err == ERR_NONE && system != NULL && !log_reader_has_system(self->reader, system))
-        return err_describe(info, ERR_USAGE,
-                            "--system: no system is called `%.40s`; without this option it is "
-                            "recognised (ringleader help logs)",
-                            system);
+        return err_describe(
+            info, ERR_USAGE,
+            "--system: unknown system `%.40s`; omit the option to detect it (ringleader help logs)",
+            system);
 
     for (int i = 0; err == ERR_NONE && self->reader != NULL && i < request->path_count; i++) {
         const char *path = request->paths[i];
@@ -233,7 +233,7 @@ enum err explain_input_open(struct explain_input *self, const struct explain_req
         const char *path = request->paths[i];
         if (is_scenario(path))
             return err_describe(info, ERR_USAGE,
-                                "%.200s is a scenario; it is played by `ringleader run`", path);
+                                "%.200s is a scenario; run it with `ringleader run`", path);
 
         enum file_type content;
         if (list_path(self, path, &content) != ERR_NONE)

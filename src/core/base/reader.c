@@ -147,7 +147,7 @@ bool reader_fail(struct reader *self) {
 
     /* Only reader_node() can leave the list empty. */
     if (self->expected_count == 0)
-        return reader_failf(self, "expected a node, but all are named already");
+        return reader_failf(self, "expected a node, but all nodes are already listed");
 
     struct text expected = text_local(STATEMENT_MESSAGE_BYTES),
                 word = text_local(STATEMENT_MESSAGE_BYTES);
@@ -339,7 +339,7 @@ static bool read_duration(struct reader *self, size_t skip, bool allow_timer_uni
     if (duration.unit == DURATION_US && duration.amount > STATEMENT_DURATION_MAX_US)
         return reader_failf(self, "too long: expected at most 1000000s");
     if (duration.unit != DURATION_US && duration.amount > TIMER_MULTIPLE_MAX * 1000)
-        return reader_failf(self, "too long: expected at most 1000 of a timer");
+        return reader_failf(self, "too long: expected at most 1000 times a timer");
 
     *out = duration;
     return advance(self);

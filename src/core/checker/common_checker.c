@@ -64,7 +64,8 @@ static void check_send(struct monitor *monitor, const struct event *event) {
     if (self->in_flight_count + self->ended_count == IN_FLIGHT_MAX)
         compact_slots(self);
     if (self->in_flight_count == IN_FLIGHT_MAX) {
-        report_message(monitor, event, "is one more in flight than can be checked");
+        report_message(monitor, event,
+                       "exceeds the number of messages in flight that can be checked");
         return;
     }
 

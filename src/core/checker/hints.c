@@ -21,11 +21,10 @@ bool hint_non_voters(const struct monitor *monitor, struct text *out) {
     if (set_is_empty(never_candidates))
         return false;
 
-    text_addf(
-        out,
-        "%s never ran for leader; if not every node votes, say which do: --set voters=NODES, or "
-        "the role \"learner\"",
-        short_names(never_candidates).data);
+    text_addf(out,
+              "%s never ran for leader; if not every node votes, specify the voters: --set "
+              "voters=NODES, or the role \"learner\"",
+              short_names(never_candidates).data);
     return true;
 }
 

@@ -453,7 +453,7 @@ static void report_stale_leader(struct monitor *monitor, uint8_t a, uint8_t b,
     const uint8_t older = older_leader(state, a, b), newer = older == a ? b : a;
 
     violations_add_overdue(&monitor->found, deadline_us, PROPERTY_RECOVERY,
-                           "%s still leads in term %s, for more than %s beside %s in term %s",
+                           "%s still leads in term %s, for more than %s alongside %s in term %s",
                            node_name(older), short_term(state->node[older].lease_term).data,
                            short_time(monitor->header.programs.recover_us).data, node_name(newer),
                            short_term(state->node[newer].lease_term).data);
@@ -816,7 +816,7 @@ static void check_recovery(struct monitor *monitor, int64_t now_us) {
         violations_add_overdue(&monitor->found, deadline_us, PROPERTY_RECOVERY, "nobody leads");
     const struct node_set leaders = state_running_leaders(&monitor->state, deadline_us + 1);
     if (!set_is_empty(leaders)) {
-        text_addf(&text, " but %s, which lacks a two-way link with most %s,",
+        text_addf(&text, " but %s, which has no two-way link with most %s,",
                   short_set(leaders).data,
                   voters_are_specified(&monitor->state.voters) ? "voters" : "nodes");
     }

@@ -269,13 +269,13 @@ static void describe_cause(const struct verdict *self, const char *file, struct 
         break;
     case CAUSE_BUSY_MACHINE:
         describe_failure(self, file, out);
-        text_add(out, ", but waiting for a core can explain that");
+        text_add(out, ", but waiting for a CPU can explain that");
         break;
     case CAUSE_GAVE_UP:
         text_addf(out, "%s", self->gave_up);
         break;
     case CAUSE_UNEXECUTABLE:
-        text_add(out, "a fault found no node to strike");
+        text_add(out, "a fault found no node to target");
         break;
     case CAUSE_NOT_CHECKED:
         describe_unchecked(&self->unchecked, self->required, out);
@@ -317,7 +317,7 @@ const char *verdict_caveat(const struct verdict *self) {
     const bool is_decided = self->exit == EXIT_PASS || self->exit == EXIT_VIOLATED;
 
     if (self->cause == CAUSE_GAVE_UP)
-        return "The run gave up waiting. To wait longer, give --set patience=DUR.";
+        return "The run gave up waiting. To wait longer, give --set wait-timeout=DUR.";
     if (is_decided && unchecked->custom != NULL && unchecked->custom->caveat != NULL)
         return unchecked->custom->caveat;
     if (self->cause == CAUSE_PASSED &&

@@ -92,7 +92,7 @@ struct rule_description {
 };
 
 #define IF_RING "on the ring, one node that can receive but not send would stop every message"
-#define IF_RULE_OBEYED "with the rule kept it would not have voted"
+#define IF_RULE_OBEYED "with the rule intact it would not have voted"
 #define IF_OTHER_LEADER "a resignation ends only the votes for the node that resigns"
 
 /* clang-format off */
@@ -666,7 +666,7 @@ static void describe_after_vote(const struct decision *decision, const struct ev
     if (event->vote_until_us <= event->t_us) {
         (void)explanation_add_if_broken(decision->state,
                                         is_own ? RULE_OWN_VOTE_TIMEOUT : RULE_VOTE_TIMEOUT, out);
-        explanation_add_effect(out, "it is free to vote for another at once");
+        explanation_add_effect(out, "it is immediately free to vote for another node");
     } else if (is_own) {
         explanation_add_effect(out, "its own vote binds it, too: it votes for no other node for %s",
                                left.data);
@@ -703,7 +703,7 @@ static void describe_after_role(const struct decision *decision, const struct ev
     case REASON_TERM_NEEDED:
     case REASON_TERM_TAKEN:
         if (!explanation_add_if_broken(state, RULE_TERM_AT_ONCE, out))
-            explanation_add_effect(out, "it requests votes in term %u at once", event->term);
+            explanation_add_effect(out, "it immediately requests votes in term %u", event->term);
         break;
     case REASON_LEASE_EXPIRED:
     case REASON_RESIGNED:
@@ -719,7 +719,7 @@ static void describe_after_role(const struct decision *decision, const struct ev
         if (decision->decider->vote_until_us > decision->t_us &&
             !explanation_add_if_broken(state, RULE_RELEASE, out))
             explanation_add_effect(
-                out, "it may vote for another node at once, but it starts no pre-vote for %s",
+                out, "it may vote for another node immediately, but it starts no pre-vote for %s",
                 short_time(time_minus(decision->decider->vote_until_us, decision->t_us)).data);
         break;
     case REASON_BETTER_LEADER:
@@ -810,7 +810,8 @@ static void describe_consequences(const struct decision *decision, const struct 
                                node_name(event->leader), event->term);
         break;
     case EVENT_RELEASE:
-        explanation_add_effect(out, "it may vote for another at once, or start a pre-vote itself");
+        explanation_add_effect(
+            out, "it may vote for another node immediately, or start a pre-vote itself");
         break;
     case EVENT_LEASE:
         explanation_add_effect(out, "it leads until %s, for another %s",

@@ -146,7 +146,7 @@ static void describe_start(const struct event *event, struct text *out) {
         text_addf(out, "votes for nobody else for %s",
                   short_time(time_minus(event->vote_until_us, event->t_us)).data);
     } else {
-        text_add(out, "is free to vote at once");
+        text_add(out, "is free to vote immediately");
     }
 }
 
@@ -159,7 +159,7 @@ static void describe_vote(const struct event *event, struct text *out) {
         text_addf(out, " (valid for %s)",
                   short_time(time_minus(event->vote_until_us, event->t_us)).data);
     } else {
-        text_add(out, " (the vote expires at once)");
+        text_add(out, " (the vote expires immediately)");
     }
 }
 
@@ -170,7 +170,7 @@ static void describe_lease(const struct event *event, struct text *out) {
     const struct short_text left = short_time(time_minus(event->lease_until_us, event->t_us));
 
     if (event->lease_until_us == TIME_NEVER) {
-        text_addf(out, "%s leads until it says otherwise", node);
+        text_addf(out, "%s leads until it reports otherwise", node);
     } else if (set_is_empty(event->votes) && event->lease_until_us <= event->t_us) {
         text_addf(out, "%s holds no lease", node);
         term_describe(", ", event->term, out);
@@ -186,7 +186,7 @@ static void describe_lease(const struct event *event, struct text *out) {
 /* Appends the node's view of the voters. */
 static void describe_voters(const struct event *event, struct text *out) {
     if (set_is_empty(event->voters)) {
-        text_addf(out, "%s does not say who votes", node_name(event->node));
+        text_addf(out, "%s does not report who votes", node_name(event->node));
         return;
     }
 

@@ -47,7 +47,7 @@ static void describe_fixed(const struct fixed_lines *lines, struct explanation *
 
 /* Overrides the help text of commands whose help also covers other forms. */
 static const char *const effects[COMMAND_COUNT] = {
-    [COMMAND_KILL] = "the node stops at once, as in a power loss",
+    [COMMAND_KILL] = "the node stops immediately, as in a power loss",
     [COMMAND_PAUSE] = "a paused node does nothing until it resumes",
     [COMMAND_RESIGN] = "the leader gives up its role",
     [COMMAND_HEAL] = "the links were healed",
@@ -340,8 +340,9 @@ static const struct fixed_lines by_kind[EVENT_COUNT] = {
     [EVENT_MEMBERSHIP] = { "under quorum active, a quorum is a majority of the membership. A "
                            "killed node leaves it, and a revived one joins it",
                            NULL,
-                           "were it always to change at once, a quorum of the old membership and "
-                           "one of the new could have no node in common (--break membership-delay)",
+                           "were it always to change immediately, a quorum of the old membership "
+                           "and one of the new could have no node in common (--break "
+                           "membership-delay)",
                            "ringleader help protocol; src/core/election/membership.c" },
     [EVENT_EXPECT] = { "an expectation of the scenario",
                        .reference = "ringleader list statements" },
@@ -357,7 +358,7 @@ static const struct fixed_lines by_kind[EVENT_COUNT] = {
                       "src/DECISIONS.md" },
     [EVENT_BUSY] = { "no rule applies: threads were ready to run, and no core was free",
                      "the times of the run can be too long by that much, or by an election that it "
-                     "spoilt",
+                     "disrupted",
                      "a time limit that is missed meanwhile would be blamed on the nodes",
                      "ringleader help results" },
     [EVENT_CUSTOM] = { "no rule applies: this event is no part of the election",
@@ -376,10 +377,10 @@ static void explain_start(const struct state *state, const struct event *event,
         if (state->node[event->node].term > event->term)
             (void)explanation_add_if_broken(state, RULE_STABLE_STORAGE, out);
 
-        explanation_add_effect(
-            out,
-            "it is free to vote at once, in term %u, and will start a pre-vote when it is its turn",
-            event->term);
+        explanation_add_effect(out,
+                               "it is free to vote immediately, in term %u, and will start a "
+                               "pre-vote when it is its turn",
+                               event->term);
         explanation_add_what_if(
             out, "had it ever voted, it would vote for no other node for the first %s",
             short_time(state->elect.timers.vote_timeout_us).data);
@@ -606,7 +607,7 @@ static void describe_node_status(const struct state *state, uint8_t node, struct
     else if (state_is_leader(state, node, state->now_us))
         text_add(&text, "leads");
     else if (self->role == ROLE_LEADER)
-        text_add(&text, "has the role leader, but no lease that runs");
+        text_add(&text, "has the role leader, but no valid lease");
     else if (self->role != ROLE_FOLLOWER)
         text_add(&text, "is a candidate");
     else if (self->follows != NODE_NONE)
@@ -672,9 +673,8 @@ static void explain_from_reports(const struct state *state, const struct explana
         explanation_add_fact(out, "body", "%s", message->body);
 
     if (event->kind == EVENT_VOTERS)
-        explanation_add_effect(
-            out, "a new list of voters counts once a majority of it goes by it, and no majority "
-                 "of the old list is left that does not");
+        explanation_add_effect(out, "a new list of voters takes effect once a majority of it uses "
+                                    "it, and no majority of the old list still uses the old one");
 
     /* HANG: the node waits for a disk that hangs, in the middle of storing a value. */
     if (event->kind == EVENT_HANG)

@@ -63,11 +63,10 @@ static void explain_down(const struct state *state, uint8_t node, int64_t now_us
     explanation_add_effect(out, "its stable storage holds term %u and its vote for %s",
                            node_state->term, node_name(node_state->voted_for));
     if (node_state->voted_for == NODE_NONE)
-        explanation_add_what_if(
-            out,
-            "`revive %s` (the key r) starts it again. It has never voted, so it is free to vote "
-            "at once",
-            name);
+        explanation_add_what_if(out,
+                                "`revive %s` (the key r) starts it again. It has never voted, so "
+                                "it is free to vote immediately",
+                                name);
     else
         explanation_add_what_if(
             out, "`revive %s` (the key r) starts it again. It then votes for no other node for %s",
@@ -301,12 +300,11 @@ static void add_voters(const struct state *state, uint8_t node, struct explanati
         explanation_add_fact(out, "voters", "%s%s", compact_names(voters).data,
                              votes ? "" : text_temp("; %s has no vote", node_name(node)));
     if (votes && !can_lead)
-        explanation_add_effect(out, "%s",
-                               "by its role it has a say in who leads, but does not lead itself");
+        explanation_add_effect(out, "%s", "in its role it votes, but cannot lead");
     if (!set_is_empty(local_voters) && !set_equal(local_voters, voters))
         explanation_add_effect(out, "it counts the votes of %s, a list that the cluster %s",
                                compact_names(local_voters).data,
-                               set_has(state->voters.outdated, node) ? "does not go by"
+                               set_has(state->voters.outdated, node) ? "does not use"
                                                                      : "has not agreed on");
 }
 

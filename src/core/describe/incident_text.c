@@ -30,7 +30,7 @@ static const struct {
     [INCIDENT_SHUTDOWN] = { "shutdown of @", "@ {is|are} asked to shut down" },
     [INCIDENT_SHUT_DOWN] = { "@ {has|have} shut down", NULL },
     [INCIDENT_EXITED] = { "@ {has|have} ended", "@ ended by {itself|themselves}" },
-    [INCIDENT_ERROR] = { "@ {makes a mistake|make mistakes}", "@ {breaks|break} the protocol" },
+    [INCIDENT_ERROR] = { "@ {misbehaves|misbehave}", "@ {breaks|break} the protocol" },
     [INCIDENT_REVIVE] = { "@ {is|are} back", NULL },
     [INCIDENT_RESTART] = { "@ {starts|start} again", NULL },
     [INCIDENT_RETURNED] = { "@ {is|are} back", NULL },
@@ -46,7 +46,7 @@ static const struct {
     [INCIDENT_HEAL] = { "links are healed", "all links are healed" },
     [INCIDENT_JOIN] = { "$ joins", "$ joins, so the quorum is larger" },
     [INCIDENT_VOTERS] = { "voters: #", "the voters: #" },
-    [INCIDENT_LOCAL_VOTERS] = { "@: new voters", "@ {takes|take} # for the voters" },
+    [INCIDENT_LOCAL_VOTERS] = { "@: new voters", "@ {sees|see} # as the voters" },
     [INCIDENT_HEARTBEAT] = { "heartbeat lost", "$'s heartbeat is lost" },
     [INCIDENT_NO_MAJORITY] = { "heartbeat fails", "$'s heartbeat finds no majority" },
     [INCIDENT_LEASE_EXPIRED] = { "$'s lease expires", NULL },
@@ -588,7 +588,7 @@ static void add_reason(const struct sentence *self) {
         sentence_expand(self, ": $'s term is not high enough");
         break;
     case BECAUSE_OVERLAP_EXCEEDED:
-        text_add(self->out, ": several nodes have led at once for longer than is allowed");
+        text_add(self->out, ": several nodes have led concurrently for longer than is allowed");
         break;
     case BECAUSE_BOTH_COMMIT:
     case BECAUSE_UNKNOWN:

@@ -169,7 +169,7 @@ static struct phrase split_brain(const struct state *state, struct node_set lead
                              node_name(node));
     }
 
-    return phrase_format("%s hold valid leases at once", names.data);
+    return phrase_format("%s hold valid leases concurrently", names.data);
 }
 
 /* Returns the leader with the highest term, breaking ties by name.  TERM_NONE is the largest value,
@@ -245,7 +245,7 @@ static struct phrase competing_program_leaders(const struct state *state, struct
     if (!are_stale)
         return phrase_format(
             "%s can %s commit: %s", compact_names(leaders).data, both_or_all(leaders),
-            node_state->lease_until_us != TIME_NEVER ? "they hold leases at once" : terms);
+            node_state->lease_until_us != TIME_NEVER ? "they all hold leases" : terms);
     if (!set_is_empty(set_intersect(old, able)))
         return phrase_format("the old leader %s can still commit: %s",
                              compact_names(set_intersect(old, able)).data,

@@ -110,7 +110,7 @@ void agreement_add_caveat(const struct state *state, struct node_set among, int6
     if (set_equal(silent, set_minus(relevant, state_leaders(state, now_us))))
         text_add(out, " (no node reports whom it follows)");
     else
-        text_addf(out, " (not asked, as they do not tell whom they follow: %s)",
+        text_addf(out, " (not checked, as they do not report whom they follow: %s)",
                   short_set(silent).data);
 }
 
@@ -131,7 +131,7 @@ void agreement_add_reasons(const struct state *state, struct node_set among, int
     const struct node_set relevant = relevant_nodes(state, among);
     const uint8_t leader = state_leader(state, now_us);
     if (set_is_empty(relevant))
-        text_add(out, "; nobody who is asked runs");
+        text_add(out, "; none of the relevant nodes is running");
     if (leader == NODE_NONE || state->node[leader].paused)
         return;
 
@@ -153,7 +153,7 @@ void agreement_add_reasons(const struct state *state, struct node_set among, int
     if (!set_is_empty(late)) {
         const uint8_t node = set_first(late);
         text_addf(
-            out, "; %s names no leader, and is taken to agree only %s after its revival",
+            out, "; %s names no leader, and is assumed to agree only %s after its revival",
             node_name(node),
             short_time(agreement_rejoined_us(state, node) - state->node[node].revived_us).data);
     }

@@ -216,7 +216,7 @@ static bool read_arguments(struct reader *in, struct condition *out) {
 /* Reads the trailing `for D` or `within D`.  `within` is allowed only if `in_expect`. */
 static bool read_duration(struct reader *in, bool in_expect, struct condition *out) {
     if (reader_word_equals(in, "or"))
-        return reader_fail_with(in, "conditions have no `or`: ask for one thing in each line");
+        return reader_fail_with(in, "conditions have no `or`: use one condition per line");
 
     /* `outage below D` takes neither: its limit decides. */
     if (out->kind == CONDITION_OUTAGE)
@@ -244,7 +244,8 @@ static bool read_duration(struct reader *in, bool in_expect, struct condition *o
     }
 
     if (!in_expect && reader_word_equals(in, "within"))
-        return reader_fail_with(in, "only `expect` has a `within`: this waits until it is true");
+        return reader_fail_with(
+            in, "only `expect` has a `within`: this statement waits until the condition is true");
 
     const bool needs_for = condition_has(out, NEEDS_FOR);
     const bool has_within = in_expect && !needs_for && reader_word(in, "within");
@@ -1006,14 +1007,14 @@ void condition_explain(const struct condition *self, const struct condition_watc
     }
 
     if (has_empty_list(who, among) && set_is_empty(watch->anchor.node)) {
-        text_add(out, " (words like `others` stand for no node until there has been a leader)");
+        text_add(out, " (selectors like `others` match no node until there has been a leader)");
         return;
     }
 
     text_add(out, " (");
     describe_leaders(state, now_us, out);
     if (has_empty_list(who, among))
-        text_addf(out, "; its words stand for no node%s",
+        text_addf(out, "; its selectors match no node%s",
                   selectors_have_empty_minority(&context, &self->selectors) ? NO_MINORITY_HINT
                                                                             : "");
     else if (is_unelectable_group(self, state, among))

@@ -17,7 +17,7 @@ static const struct fault_template common[] = {
       .traits = TRAIT_DEPOSES | TRAIT_REPAIR_OPTIONAL | TRAIT_MILD, .turn_weight = { 1, 2 } },
     { "crash", "crash {target}", "revive all", .family = FAMILY_RESTART,
       .traits = TRAIT_DEPOSES | TRAIT_REAL_TIME,
-      .description = "kill -9 of its processes; its peers are told" },
+      .description = "kill -9 of its processes; its peers notice" },
     { "shutdown", "shutdown {target}", "revive all", .family = FAMILY_RESTART,
       .traits = TRAIT_DEPOSES | TRAIT_REAL_TIME,
       .description = "a graceful shutdown, with SIGTERM" },

@@ -335,7 +335,7 @@ static bool report_result(struct runner *self, bool is_met, int64_t now_us, int6
 
         struct text expanded = text_local(EVENT_TEXT_BYTES);
         event_add_statement(out->text, &self->state->elect.timers, &expanded);
-        note(self, true, "not so: ", expanded.data);
+        note(self, true, "failed: ", expanded.data);
         self->keeps_page_open = true;
     }
 
@@ -380,7 +380,7 @@ static bool note_wait_timeout(struct runner *self, int64_t now_us, struct runner
     out->command_count = 1;
     out->command[0] = (struct command){ .kind = COMMAND_NOTE };
     struct text text = text_init(out->command[0].note, sizeof out->command[0].note);
-    text_addf(&text, "line %u has waited in vain, and the scenario goes on",
+    text_addf(&text, "line %u timed out, and the scenario continues",
               (unsigned)self->lines[self->index].line);
     condition_explain(&current(self)->condition, &self->watch, false, self->state, now_us, &text);
 
@@ -505,9 +505,9 @@ static bool submit(struct runner *self, int64_t now_us, struct runner_action *ou
         if (no_store != NULL)
             add_reason(out, no_store);
         else if (leader != NODE_NONE && has_empty_minority(self, leader))
-            add_reason(out, "its words stand for no node" NO_MINORITY_HINT);
+            add_reason(out, "its selectors match no node" NO_MINORITY_HINT);
         else if (leader != NODE_NONE)
-            add_reason(out, "its words stand for no node or link");
+            add_reason(out, "its selectors match no node or link");
         return true;
     }
 
@@ -515,7 +515,7 @@ static bool submit(struct runner *self, int64_t now_us, struct runner_action *ou
         const struct node_set targets = out->command[0].nodes;
         (void)report_result(self, false, now_us, now_us, out);
         add_reason(out,
-                   text_temp("it strikes nobody: %s %s down already", short_names(targets).data,
+                   text_temp("it affects no node: %s %s down already", short_names(targets).data,
                              set_count(targets) == 1 ? "is" : "are"));
         return true;
     }

@@ -169,7 +169,7 @@ static bool read_untimed(struct reader *in, uint32_t line, bool is_after_timed,
         return true;
 
     *in = before;
-    return reader_fail_with(in, "settings must come before the first line that is played");
+    return reader_fail_with(in, "settings must come before the first statement");
 }
 
 /* ---- for each X, repeat N -------------------------------------------------------------------- */

@@ -342,7 +342,7 @@ static bool add_command(struct settings *self, enum setting setting, const char 
                                error);
     }
 
-    return statement_fail(error, 1, "at most %d of them", (int)(row->bytes / PROGRAM_BYTES));
+    return statement_fail(error, 1, "at most %d are allowed", (int)(row->bytes / PROGRAM_BYTES));
 }
 
 /* Returns true if the regular expression has a numbered backreference, such as \1 or \g{1}. */

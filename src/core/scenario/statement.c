@@ -43,15 +43,14 @@ static const char *const keywords[STATEMENT_KIND_COUNT] = {
 /* clang-format off */
 const char *const statement_help[][2] = {
     { "expect CONDITION [within D]",
-      "fails unless the condition becomes true within D "
-      "(default: 20P, or a real system's patience)" },
+      "fails unless the condition becomes true within D (default: 20P, or a real system's wait timeout)" },
     { "expect CONDITION for D", "fails unless the condition is true from now on, for D" },
     { "expect outage below D",
       "fails if an outage lasted D or longer; during an outage, it waits for the result" },
     { "say [TEXT]", "text for the reader; consecutive lines are one page, turned with Enter" },
     { "ask COMMAND", "the reader does this; `run` does it by itself" },
     { "wait CONDITION [for D]",
-      "waits until the condition is true, or has been for D; never fails, but notes a miss" },
+      "waits until the condition is true, or has been for D; never fails, but notes a timeout" },
     { "wait key [KEY]", "waits for this key (default: Enter); `run` skips it" },
     { "choice TEXT",
       "an answer to the page's question, 2 to 4 in a row; the reader guesses by its number" },
@@ -68,16 +67,16 @@ const char *const statement_context_help[][2] = {
 #define X(symbol, word, help) { word, "WHO: " help },
     SELECTORS(X)
 #undef X
-    { "for each X", "the lines up to `done` are played for each node in turn, which X stands for" },
-    { "repeat N", "the lines up to `done` are played N times" },
+    { "for each X", "the lines up to `done` run once for each node, which X stands for" },
+    { "repeat N", "the lines up to `done` run N times" },
     { "built-in STATEMENT", "this line applies only to the built-in election" },
     { "needs WHAT", "the scenario needs this feature of the built-in election" },
     { "requires WORD...",
-      "a real system or service that lacks one of these is rejected (help scenarios)" },
-    { "suits WHOM", "the programs that it is meant for; shown when one fails" },
-    { "demands TEXT", "what the `expect` lines below it ask beyond a correct election" },
-    { "program NAME", "header: the nodes run this program of the gallery (list nodes)" },
-    { "beside SETTINGS", "header: the dashboard shows a second cluster, as with --beside" },
+      "a real system or service without one of these is rejected (help scenarios)" },
+    { "suits WHOM", "the programs that the scenario is intended for; shown when one fails" },
+    { "demands TEXT", "what the `expect` lines below it require beyond a correct election" },
+    { "program NAME", "header: the nodes run this example program (list nodes)" },
+    { "beside SETTINGS", "header: the dashboard shows a second cluster, as with --compare" },
     { "2P, 0.5H, 1TH ...",
       "DUR, D: multiples of a timer. P is the vote timeout, H the heartbeat interval, L the lease, "
       "E the pre-vote interval, TH the hop timeout, d a hop, and R a round of the ring" },
@@ -243,7 +242,7 @@ static bool has_selector(uint16_t selectors, enum selector selector) {
 /* Returns the selector for nodes of `kind`, which must not be KIND_MEMBER. */
 static enum selector selector_of_kind(enum kind kind) {
     _Static_assert(SELECTOR_PROXY - SELECTOR_WITNESS == KIND_PROXY - KIND_WITNESS,
-                   "each kind has a word");
+                   "each kind has a selector");
     return (enum selector)(SELECTOR_WITNESS + (kind - KIND_WITNESS));
 }
 
@@ -576,10 +575,10 @@ bool statement_check(const struct statement *self, uint8_t nodes, struct stateme
             set_is_empty(named);
         if (has_only_group_selectors && set_is_empty(selected))
             return statement_fail(
-                error, 1, "`minority` is nobody in a ring of %u nodes; try `old-leader`", nodes);
+                error, 1, "`minority` is empty in a ring of %u nodes; try `old-leader`", nodes);
         if (has_only_group_selectors && set_is_empty(set_minus(selected, assigned)))
-            return statement_fail(error, 1, "nobody is left for group %d: all are in those before",
-                                  i + 1);
+            return statement_fail(error, 1,
+                                  "no node is left for group %d: all are in earlier groups", i + 1);
         if (self->command.group_count > 0)
             assigned = set_union(assigned, selected);
     }

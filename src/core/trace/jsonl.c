@@ -729,7 +729,7 @@ static void read_object(struct json_parser *parser, const char *object,
         /* This limits a table to 64 rows. */
         const uint64_t bit = UINT64_C(1) << (field - fields);
         if ((seen & bit) != 0)
-            fail(parser, "field `%s` is there twice", field->name);
+            fail(parser, "field `%s` appears twice", field->name);
         else
             read_value(parser, field, member.value, record);
 
@@ -878,7 +878,7 @@ enum err jsonl_read_line(const char *line, size_t length, const struct trace_hea
     if (!json_validate(line, length, &error_offset)) {
         *column = (int)error_offset + 1;
         return err_describe(info, ERR_TRACE, "%sexpected one JSON object per line",
-                            error_offset == length ? "the record ends in the middle; " : "");
+                            error_offset == length ? "the record is truncated; " : "");
     }
 
     const char *type = read_tag(&parser, line, "type");

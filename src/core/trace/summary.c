@@ -416,7 +416,7 @@ void summary_describe_claims(const struct summary *self, struct text *out) {
         return;
 
     text_addf(out, "%s for %s",
-              self->has_many_leaders ? "primaries were apart" : "two nodes claimed to lead",
+              self->has_many_leaders ? "primaries were partitioned" : "two nodes claimed to lead",
               summary_time(self->claim_overlap_us).data);
     if (!summary_has_excess_claims(self) || !self->counts_writes)
         return;
@@ -433,7 +433,7 @@ void summary_describe_busy(const struct summary *self, struct text *out) {
     text_add(out, SUMMARY_BUSY_MARK " The machine was busy: the run waited ");
     if (self->cpu_wait_us > 0)
         text_addf(out, "up to %s ", summary_time(self->cpu_wait_us).data);
-    text_add(out, "for a core. Repeat it on a quiet machine.");
+    text_add(out, "for a CPU. Repeat it on an idle machine.");
 }
 
 /* ---- intervals ---- */

@@ -218,7 +218,7 @@ static bool check_liveness(struct search *search, struct explore_result *out) {
         text_addf(&text, "it can take %d ticks until agreement lasts; the bound is %d",
                   out->liveness.ticks_max, out->liveness.bound_ticks);
     } else if (path->has_unbounded_terms) {
-        text_add(&text, "a term gets further and further ahead");
+        text_add(&text, "a term rises without bound");
     } else {
         text_addf(&text, "the last %d steps can repeat %s",
                   (int)livelock.path.length - livelock.loop_start,
@@ -318,10 +318,10 @@ static void make_move(struct replay *self, struct move move, struct text *headin
     static const char *const outcomes[MOVE_COUNT] = {
         [MOVE_DELIVER] = " arrives",
         [MOVE_DELIVER_LOST_ACK] = " arrives; its acknowledgement is lost",
-        [MOVE_DELIVER_LATE_ACK] = " arrives; its acknowledgement is held back",
+        [MOVE_DELIVER_LATE_ACK] = " arrives; its acknowledgement is delayed",
         [MOVE_LOSE] = " is lost",
         [MOVE_DUPLICATE] = " is duplicated",
-        [MOVE_DELAY] = " is held back",
+        [MOVE_DELAY] = " is delayed",
     };
     struct explore_state *state = &self->state;
 
@@ -341,7 +341,7 @@ static void make_move(struct replay *self, struct move move, struct text *headin
     if (move.kind == MOVE_TICK || move.kind == MOVE_TICK_LATE)
         text_add(heading, "time passes");
     if (move.kind == MOVE_TICK_LATE)
-        text_add(heading, ", a message is still held back");
+        text_add(heading, ", a message is still delayed");
     if (move.kind == MOVE_TIMER)
         text_addf(heading, "%s's timer fires", node_name(move.a));
     if (move.kind == MOVE_UPDATE_MEMBERS)
@@ -366,7 +366,7 @@ static bool replay_step(struct replay *self, int number) {
         self->log.logs_all = true;
         explore_initial_state(&self->state, &path->config, path->initial_index, &self->log);
         text_add(&heading,
-                 path->config.has_arbitrary_start ? "arbitrary states" : "all start at once");
+                 path->config.has_arbitrary_start ? "arbitrary states" : "all nodes start");
     } else {
         struct move moves[MOVES_MAX];
         int at = number - 1;

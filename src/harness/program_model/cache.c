@@ -164,8 +164,8 @@ uint16_t cache_intern_value(struct cache *self, const char *json, const uint8_t 
 
     if (self->value_count == CACHE_IDS_MAX) {
         return cache_fail(self, ERR_BUDGET,
-                          "the nodes send more than 65,000 different values: keep clocks and "
-                          "counters out of messages and `memory`");
+                          "the nodes send more than 65,000 different values: remove clocks and "
+                          "counters from messages and `memory`");
     }
 
     char *copy = strdup(text.data);
@@ -204,8 +204,8 @@ uint16_t cache_intern_local(struct cache *self, const struct local *local) {
         return (uint16_t)known;
     if (self->local_count == CACHE_IDS_MAX) {
         return cache_fail(self, ERR_BUDGET,
-                          "the nodes have more than 65,000 different memories: keep clocks and "
-                          "counters out of `memory`");
+                          "the nodes have more than 65,000 different `memory` values: remove "
+                          "clocks and counters from `memory`");
     }
 
     memcpy(&self->local[++self->local_count], local, offsetof(struct local, after_crash));
@@ -352,7 +352,7 @@ static void parse_response(struct cache *self, struct step *step) {
             continue;
         if (outputs == OUTPUTS_MAX) {
             cache_fail(self, ERR_BUDGET,
-                       "an answer has more than 63 messages: too many to explore");
+                       "a response has more than 63 messages: too many to explore");
             return;
         }
 
@@ -577,8 +577,8 @@ static void reject_missing_response(struct cache *self, const struct step *step)
         return;
 
     cache_fail(self, ERR_USAGE,
-               text_temp("%s does not answer %s: every answer has to end with a `state`, "
-                         "also one to a message of --tell",
+               text_temp("%s does not respond to %s: every response must end with a `state`, "
+                         "including the response to a --send message",
                          node_name(self->local[step->local].node), input_body(self, step->input)));
 }
 
@@ -685,7 +685,7 @@ static bool is_reproducible(struct cache *self, uint32_t number, bool with_memor
             step->exit_description != NULL ? step->exit_description : repeated.exit_description;
         response_diff_describe(&step->response, &repeated.response, &text);
         if (exit != NULL)
-            text_addf(&text, " (it ended with %s)", exit);
+            text_addf(&text, " (it exited with %s)", exit);
     }
 
     /* A misbehaving process would also fail the next query. */

@@ -66,7 +66,7 @@ static void describe_event(const struct event *event, const struct elect_config 
         /* Report only a direct heartbeat to another node that had no effect. */
         if (!is_last || !event->direct || !is_heartbeat || event->origin == event->to)
             return;
-        text_addf(out, "%s does not answer", node_name(event->node));
+        text_addf(out, "%s does not reply", node_name(event->node));
         return;
     /* A vote has its own event, so report only a rejection or a better candidate. */
     case EVENT_SEND:
@@ -214,7 +214,7 @@ static enum err replay_election(struct path_writer *self, FILE *trace, struct er
     history_close(&self->history);
     if (path->has_unbounded_terms)
         text_add(&self->steps,
-                 "----- and so on: the search followed it until terms were too far apart -----\n");
+                 "----- and so on, until the terms exceed the bound of the search -----\n");
     if (verified)
         return ERR_NONE;
 
@@ -259,7 +259,7 @@ static void print_program_event(struct path_writer *self, const struct event *ev
     if (kind == EVENT_SEND)
         event_add_body(event, &line);
     if (kind == EVENT_DROP && self->check->program.is_dropping_repeat)
-        text_add(&line, ", since it holds no message twice in a row");
+        text_add(&line, ", because a link never holds the same message twice in a row");
     if (self->lines++ > 0)
         text_addf(&self->steps, "          %s\n", line.data);
     else
@@ -269,7 +269,7 @@ static void print_program_event(struct path_writer *self, const struct event *ev
 
 static enum err replay_programs(struct path_writer *self, FILE *trace, struct err_info *info) {
     struct program_check *check = &self->check->program;
-    text_addf(&self->steps, "   0  %8s  all start at once\n", short_time(0).data);
+    text_addf(&self->steps, "   0  %8s  all nodes start\n", short_time(0).data);
     self->lines = 1;
 
     monitor_init(&self->monitor, &check->header, &self->checked_sink);

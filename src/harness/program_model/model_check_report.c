@@ -80,7 +80,7 @@ static void add_skipped(const struct model_check *self, struct text *out) {
         text_addf(out, "recovery is not checked in %s states, from which a path leaves the bounds",
                   short_count(undecided).data);
     else
-        text_addf(out, "%s moves led to a term too far ahead, and %s to too many messages",
+        text_addf(out, "%s transitions exceeded the term bound, and %s the message bound",
                   short_count(self->stats.beyond_term_bound).data,
                   short_count(self->stats.overflows).data);
 }
@@ -143,10 +143,10 @@ static void add_memory_gap(const struct memory_gap *gap, struct text *out) {
     text_addf(out, "%s originally\n", gap->difference);
 
     if (gap->missing[0] != '\0')
-        text_addf(out, "the memory seems to lack what it learned from %s\n", gap->missing);
+        text_addf(out, "the memory seems to omit state derived from %s\n", gap->missing);
     else
-        text_add(out, "it depends on what its process did before, on its own clock, or on unseeded "
-                      "random numbers\n");
+        text_add(out, "the response depends on earlier inputs to the process, on its own clock, or "
+                      "on unseeded random numbers\n");
 }
 
 static void add_limit(const struct model_check *self, struct text *out) {
@@ -157,7 +157,8 @@ static void add_limit(const struct model_check *self, struct text *out) {
     text_add_char(out, '\n');
 
     if (self->program.response_count > MANY_RESPONSES && !self->program.method.is_timed)
-        text_add(out, "the nodes had very many memories: leave clocks and counters out of them\n");
+        text_add(out,
+                 "the nodes had very many `memory` values: remove clocks and counters from them\n");
 }
 
 static void describe_notes(const struct model_check *self, struct text *out) {
@@ -263,11 +264,11 @@ void model_check_report_limitations(const struct model_check *check, struct resu
         const char *line;
     } limitations[] = {
         { has_programs, "other values of `seed`" },
-        { has_programs && !check->program.uses_sets, "messages that overtake each other" },
+        { has_programs && !check->program.uses_sets, "message reordering" },
         { has_programs && !explores_resigning(config),
-          "a leader that is asked to resign: give --set resigns=1" },
+          "a leader that is asked to resign: use --set resigns=1" },
         { has_clock && config->bound[BOUND_LATE] == 0,
-          "every order of late messages: give --set late=1" },
+          "every order of late messages: use --set late=1" },
         { has_clock, "paused nodes, clocks that differ, and instants at which no timer is due" },
         { !has_programs && config->bound[BOUND_KILLS] > 0, "a kill in the middle of a step" },
         { check->election.liveness.one_way_states > 0,

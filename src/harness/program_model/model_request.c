@@ -20,7 +20,7 @@ enum err model_request_complete(struct model_request *self, struct err_info *inf
 
     if (explore_initial_state_count(config) > self->limits.states_max)
         return err_describe(info, ERR_USAGE,
-                            "there are %" PRIu64 " ways to begin, more than the limit of %" PRIu64
+                            "there are %" PRIu64 " initial states, more than the limit of %" PRIu64
                             " states; use fewer nodes or shorter timers",
                             explore_initial_state_count(config), self->limits.states_max);
 

@@ -842,8 +842,8 @@ static void summarize(struct explorer *self) {
     if (cache->wrote_files && (check->violated != PROPERTY_COUNT || check->has_memory_gap ||
                                check->inconclusive_reason != UNCHECKED_NONE)) {
         cache_fail(cache, ERR_USAGE,
-                   "the nodes keep files, which the search cannot roll back: `store` "
-                   "what has to survive a crash");
+                   "the nodes write files, which the search cannot roll back: use `store` for data "
+                   "that must survive a crash");
     }
 
     /* A violation is meaningless if responses are not reproducible. */
@@ -1110,15 +1110,14 @@ bool program_check_replay(struct program_check *check, struct event_sink *sink) 
         if (i > 0 && action.step != 0)
             replay_response(self, host, self->path[i - 1].state, action);
         if (stuck && i == self->stuck_step)
-            network_note(ring, NOTE_PLAIN, "from here on nobody can ever lead");
+            network_note(ring, NOTE_PLAIN, "from here on no node can become leader");
         if (self->loop_length > 0 && i == check->steps - self->loop_length)
             network_note(ring, NOTE_PLAIN,
                          text_temp("the next %u steps can repeat for ever", self->loop_length));
     }
 
     /* Advance time until the recovery deadline has passed. */
-    const char *end =
-        "nothing can happen any more: nothing is under way, and nobody waits for a wake";
+    const char *end = "deadlock: no message is in flight and no node waits for a wake";
     if (self->loop_length > 0)
         end = "and so on for ever";
     if (self->has_unbounded_terms)

@@ -163,7 +163,7 @@ void schedule_describe(const struct schedule *schedule, const struct trace_heade
                                               [TRIGGER_AFTER_REPAIR] = "; just after that, ",
                                               [TRIGGER_TAKEOVER] =
                                                   ", and once another node leads, ",
-                                              [TRIGGER_FAILOVER] = ", and a moment later ",
+                                              [TRIGGER_FAILOVER] = ", and shortly afterwards ",
                                               [TRIGGER_WITH_PREVIOUS] = " together with " };
 
     for (int i = 0; i < schedule->count; i++) {

@@ -23,19 +23,19 @@ enum {
     X(NODE_DOWN, BY_ALL, "a leader was elected with a node down")                                  \
     X(MINORITY, BY_QUORUM, "the lease of a leader in a minority partition expired")                \
     X(HALF_CONNECTED, BY_QUORUM, "a leader was kept although some links worked one way only")      \
-    X(TWO_CANDIDATES, BY_QUORUM, "two nodes were candidates at once")                              \
+    X(TWO_CANDIDATES, BY_QUORUM, "two nodes were candidates at the same time")                     \
     X(TWO_ROLES, BY_QUORUM,                                                                        \
       "a node got a lease before the old leader noticed that its own had expired")                 \
     X(RETURNED_UNUSED, BY_QUORUM, "a message returned to its sender and had no effect")            \
     X(EXTINCT, BY_ALL, "a better node discarded a worse candidate")                                \
     X(NEVER_LED, BY_QUORUM, "a candidate gave up without a quorum")                                \
     X(TERM_NEEDED, BY_QUORUM, "a node that was free to vote asked for a higher term")              \
-    X(BARE_QUORUM, BY_QUORUM, "a lease rested on the votes of just a quorum, not of all")          \
+    X(BARE_QUORUM, BY_QUORUM, "a lease was granted by a bare quorum")                              \
     X(LIST_QUEUED, BY_ACTIVE, "a change of the membership had to wait")                            \
     X(LIST_EMPTY, BY_ACTIVE, "the membership was empty")                                           \
     X(LIST_JOIN, BY_ACTIVE, "a revived node rejoined the membership")                              \
-    X(ALL_DOWN, BY_QUORUM, "all nodes were down at once")                                          \
-    X(LATE_WRITE, BY_QUORUM, "the resource refused a late write")                                  \
+    X(ALL_DOWN, BY_QUORUM, "all nodes were down at the same time")                                 \
+    X(LATE_WRITE, BY_QUORUM, "the resource rejected a late write")                                 \
     X(BEFORE_WRITE, BY_QUORUM, "a leader paused between checking its lease and writing")           \
     X(RESUMED_LATE, BY_QUORUM, "a paused leader resumed after its lease had expired")              \
     X(RESIGNED, BY_ALL, "a leader resigned and released its voters")                               \
@@ -44,7 +44,7 @@ enum {
     X(OVERTAKEN, BY_QUORUM, "a message was delivered after a later one")                           \
     X(LOST, BY_QUORUM, "a link lost a message")                                                    \
     X(LOST_ON_CUT, BY_QUORUM, "a message was lost to a partition or a cut link")                   \
-    X(SKIPPED_LIVE, BY_QUORUM, "a running node was skipped because it did not answer")             \
+    X(SKIPPED_LIVE, BY_QUORUM, "a running node was skipped because it did not reply")              \
     X(SUPERSEDED, BY_QUORUM, "a newer message replaced one still waiting")                         \
     X(FAST_AND_SLOW, BY_ALL, "a lease was granted while one clock ran fast and another slow")
 

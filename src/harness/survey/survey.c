@@ -98,7 +98,7 @@ static enum campaign_next next_fault(struct survey *self, struct campaign_run *r
     if (check_fault(self, fault, &error_info) != ERR_NONE) {
         error_info.text[strcspn(error_info.text, ":;")] = '\0'; /* drop the advice */
         results_add_lines(results, &results->notes,
-                          text_temp("%s was left out: %s.", fault->name, error_info.text));
+                          text_temp("%s was skipped: %s.", fault->name, error_info.text));
         return NEXT_SKIP;
     }
 

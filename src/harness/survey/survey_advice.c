@@ -23,7 +23,7 @@
 #define WAIT_LAG_US (US_PER_S / 2) /* the end of a wait is noticed within this time */
 enum { EXITS_NOTABLE = 3, REGULAR_MOVES_MIN = 3 };
 
-#define LEASE_ADVICE "give the lock a lease, and let the waiting copies ask for it again"
+#define LEASE_ADVICE "give the lock a lease, and make the waiting instances retry"
 #define TIMEOUT_ADVICE "give the client a timeout below the lease"
 
 static void advise(struct advice *out, const char *recommendation) {
@@ -100,7 +100,7 @@ static struct advice_wait wait_causing_outage(const struct survey_row *row,
 }
 
 static void add_wait(struct advice_wait wait, struct advice *out) {
-    text_addf(&out->notes, "%s %s %s for an answer from the store\n", node_name(wait.node),
+    text_addf(&out->notes, "%s %s %s for a response from the store\n", node_name(wait.node),
               wait.is_ongoing ? "has waited" : "waited", summary_time(wait.length_us).data);
 }
 
@@ -126,7 +126,7 @@ static void explain_overlap(const struct survey_row *row, const struct work_over
 
     if (has_reported_end && overlap->until_us - end_reported_us > NOTABLE_US &&
         !row->service.work.uses_begin_end) {
-        text_addf(&out->notes, "%s worked on after a line that matches --ends\n", old);
+        text_addf(&out->notes, "%s kept working after a line that matches --ends\n", old);
         advise(out, "stop the work itself when the lock is lost");
     } else if (wait.is_ongoing ||
                (wait.node != NODE_NONE && !is_ongoing && !overlap->after_pause)) {
@@ -151,12 +151,12 @@ static void describe_split_brain(const struct survey_row *row, struct advice *ou
     if (is_main_part)
         work_describe_overlap(work, overlap, &out->reason);
     else
-        text_addf(&out->reason, "copies worked at once %u times, for %s in all",
+        text_addf(&out->reason, "instances worked concurrently %u times, for %s in total",
                   (unsigned)work->overlap_count, summary_time(cost.split_us).data);
 
     if (overlap->from_us < row->fault_us) {
         text_add(&out->reason, ", before any fault");
-        advise(out, "see that each copy has the lock before it works");
+        advise(out, "make sure that each instance holds the lock before it works");
         return;
     }
 
@@ -187,12 +187,12 @@ static void explain_no_recovery(const struct survey_row *row, struct advice *out
         add_wait(wait, out);
         advise(out, TIMEOUT_ADVICE);
     } else if (row->service.is_store_wiped) {
-        advise(out, "let the service create anew what it keeps in the store, such as a schedule or "
-                    "a session");
+        advise(out,
+               "make the service recreate its data in the store, such as a schedule or a session");
     }
 
     if (row->service.exits >= EXITS_NOTABLE)
-        text_addf(&out->notes, "the copies exited %u times after the repair%s%s\n",
+        text_addf(&out->notes, "the instances exited %u times after the repair%s%s\n",
                   (unsigned)row->service.exits,
                   row->service.last_output[0] != '\0' ? ", last with: " : "",
                   row->service.last_output);
@@ -203,7 +203,7 @@ static void explain_no_successor(const struct survey_row *row, struct advice *ou
         return;
 
     advise(out, row->phase[PHASE_FAILOVER].successor != NODE_NONE
-                    ? "let a waiting copy keep asking for the lock"
+                    ? "make a waiting instance keep retrying the lock"
                     : LEASE_ADVICE);
 }
 
@@ -215,14 +215,14 @@ static void describe_two_successors(const struct survey_row *row, const struct w
             latest = work->lock[lock].overlap;
     }
 
-    text_addf(&out->reason, "%s worked at once when the leader was crashed in the last step",
+    text_addf(&out->reason, "%s worked concurrently when the leader was crashed in the last step",
               short_names(latest.nodes).data);
 }
 
 static void describe_long_outage(const struct survey_row *row, int64_t max_downtime_us,
                                  struct advice *out) {
     const struct advice_wait wait = wait_causing_outage(row, row->service.outage);
-    text_addf(&out->reason, "no copy worked for %s%s, and --max-downtime is %s",
+    text_addf(&out->reason, "no instance worked for %s%s, and --max-downtime is %s",
               summary_time(row->service.outage.length_us).data,
               row->service.outage.from_us == row->service.store_down_us
                   ? " after the store was back"
@@ -233,7 +233,7 @@ static void describe_long_outage(const struct survey_row *row, int64_t max_downt
         add_wait(wait, out);
         advise(out, TIMEOUT_ADVICE);
     } else if (targets_holder(row) && takeover_us(row) > max_downtime_us) {
-        advise(out, "shorten the lease, or the pause between two tries to get the lock");
+        advise(out, "shorten the lease, or the interval between attempts to get the lock");
     }
 }
 
@@ -248,7 +248,7 @@ static void add_slow_recovery(const struct survey_row *row, struct work_gap outa
     text_addf(&out->notes, "the downtime outlasted the fault by %s\n",
               summary_time(outage.from_us + outage.length_us - repaired_us(row)).data);
     add_wait(wait, out);
-    advise(out, "give the client a timeout, since TCP tries less and less often");
+    advise(out, "give the client a timeout, since TCP retransmits less and less often");
 }
 
 /* Returns true if the handover after SIGTERM caused downtime comparable to that of a crash. */
@@ -267,7 +267,7 @@ static void describe_pass(const struct survey_row *row, struct advice *out) {
     }
 
     if (is_shutdown_like_crash(row))
-        advise(out, "for a quicker handover, see that the service releases the lock on SIGTERM");
+        advise(out, "for a faster handover, make the service release the lock on SIGTERM");
 
     add_slow_recovery(row, cost.longest, out);
 }
@@ -292,7 +292,7 @@ static void describe_store(const struct survey_row *row, const struct system_sta
         text_add(&out->notes, "the store had changed its leader\n");
 
     if (final_state->tokens.wrong.number > 0 && (row->service.is_store_wiped || has_lost_writes))
-        advise(out, "take the tokens from a counter that outlasts a loss of the store's data");
+        advise(out, "take the tokens from a counter that survives a loss of the store's data");
     if (row->service.has_split_brain && row->service.has_store_moved && has_lost_writes &&
         !row->service.is_store_wiped)
         advise(out, "keep the lock in a store whose failover loses no writes, such as etcd");
@@ -320,7 +320,7 @@ static void describe_moves(const struct survey_row *row, struct advice *out) {
     /* The lock was repeatedly taken from a holder that kept working. */
     if (is_regular && row->service.has_split_brain &&
         moves->shortest_us > work_idle_us(&row->service.work, 0))
-        advise(out, "see that the holder's renewal extends the lease");
+        advise(out, "make sure that the holder's renewal extends the lease");
 }
 
 void advice_describe(const struct survey_row *row, const struct system_state *final_state,

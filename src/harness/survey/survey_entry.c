@@ -208,7 +208,7 @@ static void describe_service(const struct campaign_run *run, const struct entry 
     if (entry->exit != EXIT_PASS)
         describe_jobs(run, &advice->notes);
     if (entry->cause == CAUSE_BUSY_MACHINE && advice->reason.length > 0)
-        text_add(&advice->reason, ", but waiting for a core can explain that");
+        text_add(&advice->reason, ", but CPU contention can explain that");
 }
 
 /* ---- both ---- */
@@ -281,7 +281,7 @@ static void describe_run(const struct campaign_run *run, struct entry *entry,
     if (entry->is_skipped)
         evidence_describe(row, PHASE_FAULT, &advice->reason);
     if (row->was_forced_down && row->plan.fault->survey->sequence != SEQUENCE_NO_FAULT)
-        text_addf(&advice->notes, "the shutdown of %s took over %s, and was ended by force\n",
+        text_addf(&advice->notes, "the shutdown of %s took over %s, and was forced\n",
                   short_names(row->targets).data, summary_time(SURVEY_GRACE_US).data);
 
     summary_describe_client_anomalies(&entry->store, "in the store, ", &advice->notes);
@@ -355,10 +355,10 @@ static void note_assumptions(struct results *results, const struct campaign_run 
     struct text note = text_local(DESCRIPTION_BYTES);
 
     if (system_setup(&run->spec.header)->is_failover_assumed && survey_row_is_of_service(row))
-        text_addf(&note, "A lease of %s was assumed. Give yours with --lease.\n",
+        text_addf(&note, "A lease of %s was assumed. Specify yours with --lease.\n",
                   short_duration(SERVICE_LEASE_US).data);
     else if (system_setup(&run->spec.header)->is_failover_assumed)
-        text_addf(&note, "A failover time of %s was assumed. Give yours with --set failover.\n",
+        text_addf(&note, "A failover time of %s was assumed. Specify yours with --set failover.\n",
                   short_duration(SYSTEM_FAILOVER_US).data);
 
     results_add_lines(results, &results->notes, note.data);

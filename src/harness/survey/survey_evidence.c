@@ -78,10 +78,11 @@ static void describe_skipped(const struct survey_row *row, enum survey_phase whi
                              struct text *out) {
     if (which == PHASE_FAULT) {
         impact_describe(row->plan.fault->survey->expected_impact, 0, out);
-        text_add(out, ", so the fault touched nothing");
+        text_add(out, ", so the fault had no effect");
     } else {
-        text_add(out, row->plan.fault->survey->is_total_outage ? "nothing can ride out this fault"
-                                                               : "there was nothing to ride out");
+        text_add(out, row->plan.fault->survey->is_total_outage
+                          ? "no failover is possible during this fault"
+                          : "no failover was needed");
     }
 }
 
@@ -124,7 +125,7 @@ static void describe_missed(const struct survey_row *row, enum survey_phase whic
         text_addf(out, "no %s took over within %s, and %s", noun, waited.data, phase->problem);
 
     if (phase->was_overloaded)
-        text_add(out, ", but waiting for a core can explain that");
+        text_add(out, ", but CPU contention can explain that");
 }
 
 void evidence_describe(const struct survey_row *row, enum survey_phase phase, struct text *out) {
@@ -178,9 +179,9 @@ void evidence_advise(const struct survey_row *row, enum survey_phase phase, stru
     if (missed->was_overloaded || missed->gap == GAP_STORE)
         text_add(out, SURVEY_TIMEOUT_ADVICE "\n");
     else if (survey_row_is_of_service(row))
-        text_add(out, "give the length of your lock's lease with --lease DUR\n");
+        text_add(out, "specify the lease duration of your lock with --lease DUR\n");
     else
-        text_add(out, "give the time that a failover may take with --set failover=DUR\n");
+        text_add(out, "specify the maximum failover time with --set failover=DUR\n");
 }
 
 /* ---- JSON ---- */

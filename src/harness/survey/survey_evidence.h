@@ -5,7 +5,7 @@
 #include "core/base/text.h"
 #include "runtime/io/writer.h"
 
-#define SURVEY_TIMEOUT_ADVICE "to wait longer, give --set patience=DUR"
+#define SURVEY_TIMEOUT_ADVICE "to wait longer, use --set wait-timeout=DUR"
 
 extern const char *const survey_phase_names[SURVEY_PHASES];
 

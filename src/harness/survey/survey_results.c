@@ -121,7 +121,7 @@ static void describe_worst(const struct entry *worst, struct text *out) {
         text_addf(out, "%s, %s",
                   worst->metric[SURVEY_FAILED_BY] == SURVEY_BEFORE_FAULT
                       ? "without any fault"
-                      : "after the restart of a waiting copy",
+                      : "after the restart of a waiting instance",
                   worst->reason);
     else if (worst->exit != EXIT_PASS)
         text_addf(out, "with %s, %s", fault, worst->reason);
@@ -345,7 +345,7 @@ static void add_legend(const struct results *results, struct document *out) {
     if (has_sum)
         document_add(out, BLOCK_NOTE, "downtime: The sum of all outages of a run.");
     if (has_skip)
-        document_add(out, BLOCK_NOTE, "SKIP: The fault touched nothing.");
+        document_add(out, BLOCK_NOTE, "SKIP: The fault had no effect.");
     if (early.length > 0)
         document_add(out, BLOCK_ITEM, "These rows ended before their fault: %s%s.",
                      survey_worst_entry(results)->group, early.data);

@@ -200,13 +200,14 @@ static void report_shrunk(const struct failed_seed *self, const struct rerun *or
  * is nondeterministic. */
 static void report_unreproducible(const struct failed_seed *self, const struct rerun *rerun) {
     struct entry *entry = add_entry(
-        self, self->run, "found by random faults; it could not be played again, so it is not kept");
+        self, self->run, "found by random faults; it could not be reproduced, so it is not saved");
     if (entry == NULL || self->plan->programs == NULL || rerun->run == NULL ||
         rerun->run->result.cause != CAUSE_PASSED)
         return;
 
-    entry->reason = "the program is not repeatable: it failed, but not again with the same input";
-    entry->advice = "Does it use its own clock or random numbers? With --seed, two copies are "
+    entry->reason =
+        "the program is not deterministic: it failed, but not again with the same input";
+    entry->advice = "Does it use its own clock or random numbers? With --seed, two instances are "
                     "compared, and a field that differs is named.\n";
 }
 

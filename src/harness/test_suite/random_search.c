@@ -310,7 +310,7 @@ static void note_unclaimed(struct results *results, struct fault_tolerance survi
         return;
 
     waiver_add_faults(faults, &note);
-    text_add(&note, ": if the program is meant to survive that, add ");
+    text_add(&note, ": if the program should survive that, add ");
     waiver_add_json_field(faults, "", &note);
     text_add(&note, " to `init_ok`");
     results_add_lines(results, &results->notes, note.data);
@@ -334,11 +334,11 @@ static void note_coverage_gaps(const struct test_request *request,
                                const struct plan_options *options, struct results *results) {
     if (request->permanent_faults == PERMANENT_NO)
         results_add_lines(results, &results->notes,
-                          "cuts and crashes that are never repaired: if a leader is due even then, "
-                          "give --set lasting=yes");
+                          "cuts and crashes that are never repaired: if a leader is required even "
+                          "then, use --set lasting=yes");
     if (request->settings->programs.recover_us == 0)
         results_add_lines(results, &results->notes,
-                          text_temp("a leader sooner than %s after the last fault: give --recover",
+                          text_temp("a leader sooner than %s after the last fault: use --recover",
                                     compact_duration(TEST_RECOVER_US).data));
     note_unclaimed(results, options->profile.survives);
 }
@@ -404,7 +404,7 @@ static void note_obstacle(struct results *results, enum reuse_blocker obstacle) 
     static const char *const note[] = {
         [BLOCKER_NONE] = "",
         [BLOCKER_LEAKED_STATE] =
-            "more runs: processes could not be reused; let each `init` reset all state",
+            "more runs: processes could not be reused; make each `init` reset all state",
         [BLOCKER_FILES] =
             "more runs: processes could not be reused; use `store`, not files in $NODE_DIR",
     };

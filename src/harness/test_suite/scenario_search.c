@@ -82,9 +82,9 @@ static const char *adapt_scenario(const struct test_request *request, struct sce
     if (!set_is_empty(settings.programs.voters))
         return "every node would have to vote";
     if (settings.nodes < request->nodes.first || settings.nodes > request->nodes.last)
-        return "another number of nodes is needed";
+        return "a different number of nodes is needed";
     if (!setup_header(&settings, scenario, NULL, out, &diagnostics))
-        return "other timers are needed";
+        return "different timers are needed";
 
     scenario_use_real_times(scenario, &out->elect.timers);
     if (out->subject->has_known_rules)
@@ -152,7 +152,7 @@ static void handle_result(struct campaign *campaign, struct campaign_run *run) {
 
     if (self->skip_reason != NULL || run->result.cause == CAUSE_UNEXECUTABLE) {
         skip(results, run,
-             self->skip_reason != NULL ? self->skip_reason : "a fault found no node to strike");
+             self->skip_reason != NULL ? self->skip_reason : "a fault had no target node");
         return;
     }
 

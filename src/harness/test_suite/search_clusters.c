@@ -204,7 +204,7 @@ static void describe_finding(const struct cluster_search *self, struct text *out
     text_add_char(out, '\n');
 
     if (self->repeats_checked > 0)
-        text_addf(out, "it came again in %d of %d run%s (real time is not deterministic)\n",
+        text_addf(out, "it recurred in %d of %d run%s (real time is not deterministic)\n",
                   self->recurrences, self->repeats_checked,
                   plural((uint64_t)self->repeats_checked));
 }
@@ -464,12 +464,12 @@ void search_clusters_describe(const struct results *results, struct text *out) {
               faults, plural(faults));
     add_count(total[TOTAL_CLUSTERS_FAILED], "failed", out);
     add_count(total[TOTAL_CLUSTERS_NOT_REJOINED], "passed although a node did not rejoin", out);
-    add_count(total[TOTAL_CLUSTERS_REPEATING], "carried out a write more than once", out);
-    add_count(total[TOTAL_CLUSTERS_RESTARTING], "had to start a client again", out);
+    add_count(total[TOTAL_CLUSTERS_REPEATING], "applied a write more than once", out);
+    add_count(total[TOTAL_CLUSTERS_RESTARTING], "had to restart a client", out);
     add_count(total[TOTAL_STORES_LOSING], "lost writes in the store", out);
     add_count(total[TOTAL_STORES_SPLIT], "had a split brain in the store", out);
-    add_count(total[TOTAL_APPS_EXITING], "had to start your application again", out);
-    add_count(total[TOTAL_CLUSTERS_UNEXECUTABLE], "had a fault that found no node", out);
+    add_count(total[TOTAL_APPS_EXITING], "had to restart your application", out);
+    add_count(total[TOTAL_CLUSTERS_UNEXECUTABLE], "had a fault without a target node", out);
     add_count(total[TOTAL_CLUSTERS_OVERLOADED], "missed a limit on a busy machine", out);
     add_count(total[TOTAL_CLUSTERS_INCONCLUSIVE], "had no verdict", out);
 
@@ -487,15 +487,15 @@ int search_clusters_conclude(const struct results *results, struct text *reason)
     if (total[TOTAL_CLUSTERS_OVERLOADED] > 0)
         text_add(reason, "a run has missed a limit, but a busy machine can explain that");
     else if (passed == 0)
-        text_add(reason, "no run came to a verdict");
+        text_add(reason, "no run reached a verdict");
     else if (passed < total[TOTAL_CLUSTERS_NEEDED] || passed <= total[TOTAL_CLUSTERS_INCONCLUSIVE])
-        text_addf(reason, "only %" PRId64 " run%s came to a verdict", passed,
+        text_addf(reason, "only %" PRId64 " run%s reached a verdict", passed,
                   plural((uint64_t)passed));
     else
         return EXIT_PASS;
 
     if (passed == total[TOTAL_CLUSTER_RUNS] && total[TOTAL_CLUSTERS_NEEDED] == PASSES_MIN &&
         results_are_complete(results))
-        text_add(reason, "; give it more --time");
+        text_add(reason, "; use a longer --time");
     return EXIT_INCONCLUSIVE;
 }

@@ -278,8 +278,9 @@ void search_model(const struct test_request *request, struct model_progress *pro
     struct results *results = &reporter->results;
     const struct number_range nodes = search_model_nodes(request);
     if (nodes.first > nodes.last) {
-        results_add_lines(results, &results->notes,
-                          text_temp(MODEL_GROUP ": it takes at most %d nodes", EXPLORE_NODES_MAX));
+        results_add_lines(
+            results, &results->notes,
+            text_temp(MODEL_GROUP ": it supports at most %d nodes", EXPLORE_NODES_MAX));
         progress->is_over = true;
         return;
     }

@@ -141,7 +141,7 @@ static bool has_too_few_runs(const struct results *results, struct text *reason)
 
     text_add(reason, "the time was up after ");
     add_count(reason, runs, "random run");
-    text_addf(reason, ", and a pass takes %d; give a longer --time", (int)required);
+    text_addf(reason, ", and a pass requires %d; use a longer --time", (int)required);
     return true;
 }
 
@@ -183,7 +183,7 @@ static bool has_no_takeover(const struct results *results, struct text *reason) 
         results->total[TOTAL_TAKEOVER_RUNS] > 0)
         return false;
 
-    text_add(reason, "in no random run did another node take over from the first leader");
+    text_add(reason, "no other node took over from the first leader in any random run");
     return true;
 }
 

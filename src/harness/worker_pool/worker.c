@@ -120,7 +120,7 @@ enum err worker_start(struct worker *self, struct job *job, struct err_info *inf
     self->page_bytes = sizeof *self->page + job->campaign->private_data_bytes;
     self->page = sys_shared_memory(self->page_bytes);
     if (self->page == NULL)
-        return err_describe(info, ERR_NO_MEMORY, "there is no memory for another run");
+        return err_describe(info, ERR_NO_MEMORY, "out of memory for another run");
 
     for (int i = 0; i < WORKER_FILES; i++) {
         self->file[i] = open_memory_file();
@@ -223,7 +223,7 @@ bool worker_describe_wait(const struct worker *self, struct text *out) {
 
 void worker_describe_exit(const struct worker *self, struct text *out) {
     if (!WIFSIGNALED(self->status))
-        text_addf(out, "its process ended with exit code %d", WEXITSTATUS(self->status));
+        text_addf(out, "its process exited with code %d", WEXITSTATUS(self->status));
     else if (WTERMSIG(self->status) == SIGKILL)
         text_add(out, "its process was killed, perhaps for lack of memory");
     else

@@ -169,14 +169,15 @@ static void check_resources(struct cluster_pool *self) {
     const char *folder = programs_launcher.folder;
     const struct machine now = machine_read(folder);
     const int workers = count_workers(self);
-    const char *amount = workers > 1
-                             ? text_temp("for %d clusters at once (--jobs sets fewer)", workers)
-                             : "even for one cluster";
+    const char *amount =
+        workers > 1 ? text_temp("for %d clusters in parallel (use --jobs to run fewer)", workers)
+                    : "even for one cluster";
 
     if (now.free_disk_bytes < DISK_FLOOR_BYTES)
-        self->err = err_describe(&self->info, ERR_WRITE,
-                                 "the disk of %.*s is too full %s; TMPDIR can name another folder",
-                                 (int)(strrchr(folder, '/') - folder), folder, amount);
+        self->err =
+            err_describe(&self->info, ERR_WRITE,
+                         "the disk of %.*s is too full %s; set TMPDIR to use another folder",
+                         (int)(strrchr(folder, '/') - folder), folder, amount);
     else if (now.free_memory_bytes < MEMORY_FLOOR_BYTES || now.oom_kills > self->machine.oom_kills)
         self->err =
             err_describe(&self->info, ERR_NO_MEMORY, "there is too little memory %s", amount);

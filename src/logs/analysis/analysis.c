@@ -18,8 +18,8 @@ static enum err check_errors(const struct analysis *self, struct err_info *info)
         return ERR_NO_MEMORY;
     if (self->has_too_many_nodes)
         return err_describe(info, ERR_USAGE,
-                            "these logs are of more than %d nodes; give those of one cluster, "
-                            "from the time in question",
+                            "these logs come from more than %d nodes; pass only the logs of one "
+                            "cluster and of the relevant period",
                             LOG_NODES_MAX);
     return ERR_NONE;
 }

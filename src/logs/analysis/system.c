@@ -112,8 +112,8 @@ static enum err choose(struct analysis *self, const score_list *scores, const ch
                             requested, second->system->name);
     if (best == NULL)
         return err_describe(info, ERR_TRACE,
-                            "no line (of %lu) is about an election of a known system; for rules of "
-                            "your own see ringleader help log-rules",
+                            "no line (of %lu) is about an election of a known system; for custom "
+                            "rules see ringleader help log-rules",
                             (unsigned long)self->facts->lines);
 
     self->system = best->system;
@@ -165,7 +165,7 @@ static enum err add_entries(struct analysis *self, const struct log *log, struct
         if ((rule->meanings & MEANS(FOREIGN)) != 0)
             return err_describe(info, ERR_TRACE,
                                 "%.80s:%lu is from %s, which the rules for %s would misread; for "
-                                "rules of your own see ringleader help log-rules",
+                                "custom rules see ringleader help log-rules",
                                 log->path, (unsigned long)fact->line.number,
                                 rule->detail[0] != '\0' ? rule->detail : "another system",
                                 rule->system->title);
@@ -205,6 +205,7 @@ enum err system_choose(struct analysis *analysis, const char *requested, struct 
     for (size_t i = 0; err == ERR_NONE && i < facts->log_count; i++)
         err = add_entries(analysis, &facts->logs[i], info);
     if (err == ERR_NONE && analysis->entries.count == 0)
-        return err_describe(info, ERR_TRACE, "no log is that of a node of %s", analysis->title);
+        return err_describe(info, ERR_TRACE, "none of the logs is from a node of %s",
+                            analysis->title);
     return err;
 }

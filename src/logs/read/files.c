@@ -153,7 +153,7 @@ static enum err deliver(struct file_source *self, struct slice bytes, struct err
         if (bytes.length > strlen(TRACE_START) &&
             memcmp(bytes.data, TRACE_START, strlen(TRACE_START)) == 0)
             return reject(input,
-                          "is a trace: unpack it if it is compressed, and name no logs beside it",
+                          "is a trace: decompress it if necessary, and do not pass logs with it",
                           info);
     }
 

@@ -82,7 +82,7 @@ static const char *rejection_reason(const struct log_input *self) {
     if (self->lines == 0)
         return "is empty";
     if (self->lines == self->lines_without_time && !self->has_facts)
-        return "has no time stamp in a form that ringleader knows";
+        return "has no timestamp in a supported format";
 
     return self->needs_facts && !self->has_facts ? "is not a log" : NULL;
 }

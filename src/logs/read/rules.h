@@ -21,15 +21,15 @@
 #define MEANINGS(X)                                                                                \
     X(LEADER, "leader", "it has become the leader")                                                \
     X(LEADS, "leads", "it still leads")                                                            \
-    X(STEPS_DOWN, "steps-down", "it has led until now, and is forced to stop")                     \
-    X(RESIGNS, "resigns", "it has led until now, and stops for any reason")                        \
+    X(STEPS_DOWN, "steps-down", "it was the leader, and is forced to step down")                   \
+    X(RESIGNS, "resigns", "it was the leader, and steps down for any reason")                      \
     X(FOLLOWER, "follower", "it does not lead from now on")                                        \
     X(FOLLOWS, "follows", "it follows {who}, or a leader that it does not name")                   \
     X(NAMES, "names", "it says that {who} leads, or that it has a leader")                         \
-    X(RIVAL, "rival", "it hears {who} act as a leader")                                            \
-    X(LOST, "lost", "it gives up its leader {who}")                                                \
+    X(RIVAL, "rival", "it sees {who} act as a leader")                                             \
+    X(LOST, "lost", "it has lost its leader {who}")                                                \
     X(LEADERLESS, "leaderless", "it knows no leader, though others may have one")                  \
-    X(PRE_VOTE, "pre-vote", "it misses a leader, and prepares an election")                        \
+    X(PRE_VOTE, "pre-vote", "it has no leader, and prepares an election")                          \
     X(CANDIDATE, "candidate", "it starts an election")                                             \
     X(START, "start", "a process starts")                                                          \
     X(STOP, "stop", "it begins to shut down")                                                      \
@@ -37,7 +37,7 @@
     X(SENTINEL, "sentinel", "it is a process that monitors the nodes, and never leads")            \
     X(SAME, "same", "{who} and {as} are one node")                                                 \
     X(FOREIGN, "foreign", "it is something else, which these rules would misread")                 \
-    X(PRODUCT, "product", "it is this one of the products that the rules read")                    \
+    X(PRODUCT, "product", "it is this product, one of several that the rules support")             \
     X(NOTE, "note", "only what its fields say")                                                    \
     X(CAUSE, "cause", "it shows a known problem") /* must be last: used only by blocks */
 

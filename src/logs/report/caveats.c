@@ -71,11 +71,11 @@ static void add_log_caveats(struct caveats *self, const struct log *log) {
     if (log->follows_gap)
         add_caveat(self, "The rotated part before %s is missing.", path);
     if (log->backward_jumps > 0)
-        add_caveat(self, "The stamps run backwards by %s from %s:%llu to line %llu%s.",
+        add_caveat(self, "The timestamps jump backwards by %s from %s:%llu to line %llu%s.",
                    log_format_duration(time_jump_us(step)).data, path,
                    (unsigned long long)step->before.number, (unsigned long long)step->after.number,
                    log->backward_jumps > 1
-                       ? text_temp(", the most of %u such places", (unsigned)log->backward_jumps)
+                       ? text_temp(", the largest of %u such jumps", (unsigned)log->backward_jumps)
                        : "");
 }
 
@@ -88,8 +88,8 @@ static void add_clock_caveats(struct caveats *self, const struct log_clock *cloc
     const struct log_phrase sent = log_format_location(formatter, &clock->evidence.sent);
     const struct log_phrase received = log_format_location(formatter, &clock->evidence.received);
     if (clock->offset_us != 0)
-        add_caveat(self, "Times of %s are moved %s by %s, for %s must come before %s.", node.data,
-                   clock->offset_us > 0 ? "back" : "forward",
+        add_caveat(self, "Times of %s are moved %s by %s, because %s must come before %s.",
+                   node.data, clock->offset_us > 0 ? "back" : "forward",
                    log_format_duration(llabs(clock->offset_us)).data, sent.data, received.data);
     if (clock->is_inconsistent)
         add_caveat(
@@ -148,8 +148,8 @@ void caveats_add_warnings(struct document *out, const struct log_formatter *form
     if (mixed.length > 0)
         document_add(
             out, BLOCK_ITEM,
-            "Lines of several nodes are mixed in %s, with no prefix that names the writer. "
-            "No lead is taken from them. Give each node a file of its own.",
+            "Lines of several nodes are mixed in %s, with no prefix that names the writer. They "
+            "are not used to find leaders. Use a separate file for each node.",
             mixed.data);
 
     const struct pairs pairs = find_pairs(formatter, clocks_order_is_unknown);
@@ -163,7 +163,7 @@ void caveats_add_warnings(struct document *out, const struct log_formatter *form
 static void add_node_caveats(struct caveats *self) {
     const struct analysis *analysis = self->analysis;
     if (analysis->node_count == 1 && !analysis->nodes->is_mixed)
-        add_caveat(self, "All lines are taken to be from one node.");
+        add_caveat(self, "All lines are assumed to be from one node.");
 
     struct pairs pairs = find_pairs(self->formatter, share_name);
     if (pairs.count > 0)
@@ -184,10 +184,10 @@ static void add_selection_caveats(struct caveats *self) {
         text_addf(&names, "%s%s", i > 0 ? "; " : "", analysis->other_groups.data[i]);
 
     if (count > 0)
-        add_caveat(self, "--group tells %zu other election%s%s %s.", count, plural(count),
+        add_caveat(self, "--group selects %zu other election%s%s %s.", count, plural(count),
                    count > GROUPS_SHOWN ? ", such as" : ":", names.data);
     if (analysis->other_system != NULL)
-        add_caveat(self, "--system %s tells another system in these logs.",
+        add_caveat(self, "--system %s selects another system in these logs.",
                    analysis->other_system->name);
 }
 

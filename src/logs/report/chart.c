@@ -110,7 +110,8 @@ void chart_add(struct document *out, const struct log_formatter *formatter,
     out->is_out_of_memory |= timeline->is_out_of_memory;
 
     document_add_plots(out, (struct timeline_window){ timeline, 0, timeline->end_us });
-    document_add(out, BLOCK_NOTE,
-                 "Each bar lies between two lines. Where a lane is empty, the lines say nothing.%s",
-                 self.is_out_of_lanes ? " Only the first leaders have a lane." : "");
+    document_add(
+        out, BLOCK_NOTE,
+        "Each bar spans two log lines. Where a lane is empty, the logs have no information.%s",
+        self.is_out_of_lanes ? " Only the first leaders have a lane." : "");
 }

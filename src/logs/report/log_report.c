@@ -35,8 +35,9 @@ static void add_counts(const struct log_report *self) {
     const struct analysis *analysis = self->analysis;
     const size_t leaderships = analysis->leads.count, overlaps = analysis->overlaps.count;
     const size_t changes = analysis->changes.count, problems = analysis->problems.count;
-    document_add(self->out, BLOCK_VERDICT, "\t%zu lead%s%s, %zu event%s, %zu known problem%s.",
-                 leaderships, plural(leaderships),
+    document_add(self->out, BLOCK_VERDICT,
+                 "\t%zu leadership period%s%s, %zu event%s, %zu known problem%s.", leaderships,
+                 plural(leaderships),
                  overlaps > 0 ? text_temp(" with %zu overlap%s", overlaps, plural(overlaps)) : "",
                  changes, plural(changes), problems, plural(problems));
 }
@@ -83,12 +84,13 @@ static void add_leadership(const struct log_report *self, const struct leadershi
 static void add_overlap(const struct log_report *self, const struct overlap *overlap) {
     const struct log_formatter *formatter = &self->formatter;
     const bool has_length = overlap->interval.is_known;
-    document_add(self->out, BLOCK_ITEM, "%s %s and %s both claim the lead%s%s%s (%s, %s).%s",
+    document_add(self->out, BLOCK_ITEM,
+                 "%s %s and %s both claim to be the leader%s%s%s (%s, %s).%s",
                  log_format_time(formatter, overlap->first).data,
                  log_format_node(formatter, overlap->earlier->node).data,
                  log_format_node(formatter, overlap->later->node).data, has_length ? " for " : "",
                  has_length ? log_format_interval(overlap->interval).data : "",
-                 overlap->assumes_clocks_agree ? ", by clocks that were not compared" : "",
+                 overlap->assumes_clocks_agree ? ", assuming that their clocks agree" : "",
                  log_format_location(formatter, overlap->later->first).data,
                  log_format_location(formatter, overlap->earlier->last).data,
                  self->analysis->system->leadership_model == LEADS_BY_MAJORITY
@@ -103,7 +105,7 @@ static void add_leaderships(const struct log_report *self, struct timeline *time
     document_add(self->out, BLOCK_HEADING, "Who %s%s%s", verb, system->together_in,
                  analysis->leads.count > 0 ? " (? it may have begun earlier, or ended later)" : "");
     if (analysis->leads.count == 0) {
-        document_add(self->out, BLOCK_NOTE, "No lead can be taken from a node's own lines.");
+        document_add(self->out, BLOCK_NOTE, "No node's own log shows that it was the leader.");
         return;
     }
 
@@ -248,7 +250,7 @@ void log_report_add(struct document *out, const struct analysis *analysis,
     const size_t omitted =
         excess(caveats_add(out, &self.formatter, self.limits.notes), self.limits.notes);
     if (omitted > 0)
-        document_add(out, BLOCK_ITEM, "-v adds %zu remark%s.", omitted, plural(omitted));
+        document_add(out, BLOCK_ITEM, "-v adds %zu note%s.", omitted, plural(omitted));
 }
 
 const char *log_report_title(const struct analysis *analysis) {

@@ -66,9 +66,9 @@ static void print_fact(const struct fact *fact) {
     }
 
     if (rule->receives[0] != '\0')
-        print(stdout, "%-8s a message `%s` has come from {who}\n", "means", rule->receives);
+        print(stdout, "%-8s a message `%s` was received from {who}\n", "means", rule->receives);
     if (rule->sends[0] != '\0')
-        print(stdout, "%-8s a message `%s` leaves for {who}\n", "means", rule->sends);
+        print(stdout, "%-8s a message `%s` was sent to {who}\n", "means", rule->sends);
 
     if (rule->cause != NULL) {
         print_row(cause_kind_keywords[rule->cause->kind], rule->cause->name);
@@ -103,7 +103,7 @@ enum err one_line_explain(struct log_reader *reader, const char *line, struct er
     for (size_t i = 0; i < result.fact_count; i++)
         print_fact(&result.facts[i]);
     if (result.fact_count == 0)
-        print(stdout, "\nNo rule fits this text.\n");
+        print(stdout, "\nNo rule matches this text.\n");
 
     return ERR_NONE;
 }

@@ -23,7 +23,7 @@ static const struct {
 } kinds[] = {
     [OUTPUT_TRACE] = { "trace", "{\"type\":\"header\"," },
     [OUTPUT_RECORDING] = { "recording of a screen", "{\"version\": 2, " },
-    [OUTPUT_SAVED_SCENARIO] = { "scenario that was kept", OUTPUT_SAVED_SCENARIO_BEGIN },
+    [OUTPUT_SAVED_SCENARIO] = { "saved scenario", OUTPUT_SAVED_SCENARIO_BEGIN },
     [OUTPUT_HTML] = { "report of ringleader", OUTPUT_HTML_BEGIN },
     [OUTPUT_MARKDOWN] = { "report of ringleader", OUTPUT_MARKDOWN_BEGIN },
 };
@@ -73,7 +73,7 @@ enum err output_check(struct overwrite_policy policy, const char *path, enum out
 
     return err_describe(
         info, ERR_USAGE,
-        "cannot write %.200s: it exists and is no %s; name another file, or add --force", path,
+        "cannot write %.200s: it exists and is not a %s; name another file, or add --force", path,
         kinds[kind].name);
 }
 

@@ -133,7 +133,7 @@ void host_report_response(struct host *self, uint8_t node, enum response_status 
          * nothing was written since `init`. */
     } else if (program->process.out < 0 && program->process.pid != 0) {
         host_report_protocol_error(self, node, PROTOCOL_ERROR_NO_RESPONSE,
-                                   " has closed its stdout, but goes on running");
+                                   " has closed its stdout, but is still running");
     } else if (buffer_bytes(&program->process.output) > 0) {
         host_report_protocol_error(self, node, PROTOCOL_ERROR_NO_RESPONSE,
                                    " did not end its line with a newline within %d s", seconds);
@@ -169,9 +169,8 @@ static bool parse(struct host *self, uint8_t node, const char *line, size_t leng
     else if (error.length > 0)
         host_report_protocol_error(self, node, PROTOCOL_ERROR_RECEIVER, " %s", error.data);
     else if (out->kind == PARSED_UNKNOWN)
-        host_report_protocol_error(
-            self, node, PROTOCOL_NOTE_SERVICE,
-            " asks a service of Maelstrom that is not here, and gets an error");
+        host_report_protocol_error(self, node, PROTOCOL_NOTE_SERVICE,
+                                   " calls an unsupported Maelstrom service, and gets an error");
 
     return is_valid;
 }
@@ -222,7 +221,7 @@ static bool transmit(struct network *network, const struct frame *frame) {
     queued.body = &copy->body;
     return sim_enqueue(network, &queued);
 }
-_Static_assert(offsetof(struct host, sim.network) == 0, "a host is found from its ring by a cast");
+_Static_assert(offsetof(struct host, sim.network) == 0, "the network is cast to its host");
 
 /* Sends a node Maelstrom's reply to a request that fails; it arrives one hop later.  msg_id is
  * that of the request, or -1.  `code` is Maelstrom's: 1 is "node not found", 11 "temporarily

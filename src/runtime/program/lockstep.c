@@ -67,7 +67,7 @@ struct lockstep {
     struct process shadow[NODES_MAX];
     char shadow_line[2 * HOST_LINE_BYTES + 1];
 };
-_Static_assert(offsetof(struct lockstep, host) == 0, "it is found from its ring by a cast");
+_Static_assert(offsetof(struct lockstep, host) == 0, "the network is cast to its lockstep engine");
 
 /* Returns true, and ends the run, if the machine was too busy for a node to respond. */
 static bool check_starved(struct host *host, uint8_t node, enum response_status status) {
@@ -153,8 +153,8 @@ static void compare_responses(struct lockstep *self, uint8_t node, const struct 
         host, node, PROTOCOL_ERROR_NONDETERMINISM, " is not repeatable: at %s, %s %s",
         short_time(host->sim.network.now_us).data, difference.data,
         host->node[node].memory != NULL
-            ? "from its \"memory\" alone; is that incomplete, or is it a clock or chance?"
-            : "in a second run; is it a clock, chance, or the order of a hash table?");
+            ? "from its \"memory\" alone; is that incomplete, or is it a clock or randomness?"
+            : "in a second run; is it a clock, randomness, or the order of a hash table?");
     process_kill(&self->shadow[node]);
 }
 

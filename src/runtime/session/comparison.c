@@ -120,7 +120,7 @@ bool comparison_make_header(const struct trace_header *first, struct settings *o
         return err_describe(info, false, "%s",
                             first->subject->runs_in_real_time
                                 ? "a real system has only one engine"
-                                : "the second cluster is always simulated");
+                                : "the comparison cluster is always simulated");
     if (settings_have(overrides, SETTING_NODES) && overrides->nodes < elect->nodes)
         return err_describe(info, false,
                             "it needs the nodes A to %s, too: what happens to them happens in both",
@@ -151,7 +151,7 @@ bool comparison_make_header(const struct trace_header *first, struct settings *o
         if (subject->runs_in_real_time != first->subject->runs_in_real_time)
             return err_describe(
                 info, false,
-                "a real system runs only beside a real one; see ringleader run --with");
+                "a real system can only be compared with a real one; see ringleader run --with");
 
         if (!setup_header(&all, NULL, NULL, out, &diagnostics))
             continue;

@@ -197,7 +197,7 @@ static bool advance_runner(struct session *self, struct runner *runner, int64_t 
     if (action.kind == RUNNER_BACKGROUND) {
         struct text text = text_init(action.text, sizeof action.text);
         statement_print(&action.background->statement, &text);
-        text_add(&text, " (too many expectations are open)");
+        text_add(&text, " (too many expectations are pending)");
         action.line = action.background->line;
         action.is_met = action.is_unexecuted = false;
         action.interval = (struct condition_interval){ 0 };
@@ -432,7 +432,7 @@ bool session_expect(struct session *self, const struct statement *statement,
 
     struct runner *expect = open_expect(self, &(struct scenario_line){ .statement = *statement });
     if (expect == NULL)
-        return err_describe(info, false, "too many expectations are open: wait for one of them");
+        return err_describe(info, false, "too many expectations are pending: wait for one of them");
 
     /* An interactive expectation covers the whole run: outages count from time 0, including the
      * longest so far.  Then register its expected violations and exits with the monitor. */

@@ -152,7 +152,7 @@ static bool describe(const struct session *self, struct session_wait *out,
         return true;
     }
 
-    text_add(description, "the end of the time that --time gives");
+    text_add(description, "the time set by --time to pass");
     out->until_us = self->min_duration_us;
     return true;
 }

@@ -336,7 +336,7 @@ static void check_timers(const struct timers *timers, const struct settings *set
 
     if (diagnostics->exit != EXIT_PASS)
         diagnostics_add(diagnostics, EXIT_USAGE, line, 1,
-                        "these timers are refused; change them, or allow them with --set unsafe");
+                        "these timers are rejected; change them, or allow them with --set unsafe");
 }
 
 /* Warns of each `drift` command beyond drift_ppm, the bound that the timers allow for.  Such clocks

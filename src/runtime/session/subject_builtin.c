@@ -60,8 +60,7 @@ static const struct subject_scenario scenario = {
                                       "real systems can" },
         [FEATURE_CLOCK] = { .unsupported_message = "the built-in election reads only a monotonic clock, which "
                                        "never jumps; `drift` changes its rate" },
-        [FEATURE_TELL] = { .unsupported_message = "the built-in election takes no such messages; `resign` "
-                                      "asks a leader to step down" },
+        [FEATURE_TELL] = { .unsupported_message = "the built-in election accepts no such messages; `resign` asks a leader to step down" },
         [FEATURE_HOLD] = { .unsupported_message = "only the links of programs hold messages; try `delay` or "
                                       "`cut`" },
         [FEATURE_DISK] = { .unsupported_message = "the disks of the built-in election always work; those of "

@@ -153,7 +153,7 @@ enum engine_status trace_source_next(struct trace_source *self, struct event *ou
     }
 
     if (status == ENGINE_END && !self->has_verdict) {
-        err_info_set(info, "the trace ends %s: it was cut short, and is taken as far as it goes",
+        err_info_set(info, "the trace ends %s: it was cut short, and is read as far as it goes",
                      *err != ERR_NONE ? "in the middle of this line" : "here without a verdict");
         (void)lines_error(&self->lines, 1, info->text, info);
         *err = ERR_TRUNCATED;

@@ -40,19 +40,17 @@ enum err cluster_no_descriptor(struct err_info *info, const char *name) {
     const char *reason = strerror(errno);
     struct rlimit limit = { 0 };
     (void)getrlimit(RLIMIT_NOFILE, &limit);
-    return err_describe(
-        info, ERR_NO_FD,
-        "no file descriptor left for %s: %s (up to %d are needed, the limit is %lu): "
-        "raise it with `ulimit -n 256`, or take fewer nodes (-n)",
-        name, reason, FDS_MAX, (unsigned long)limit.rlim_cur);
+    return err_describe(info, ERR_NO_FD,
+                        "no file descriptor left for %s: %s (up to %d are needed, the limit is "
+                        "%lu): raise it with `ulimit -n 256`, or use fewer nodes (-n)",
+                        name, reason, FDS_MAX, (unsigned long)limit.rlim_cur);
 }
 
 enum err cluster_no_thread(struct err_info *info, const char *name) {
-    return err_describe(
-        info, ERR_NO_THREAD,
-        "cannot start the thread of %s: %s: take fewer nodes (-n) or raise the limits "
-        "(`ulimit -u`, `ulimit -v`)",
-        name, strerror(errno));
+    return err_describe(info, ERR_NO_THREAD,
+                        "cannot start the thread of %s: %s: use fewer nodes (-n) or raise the "
+                        "limits (`ulimit -u`, `ulimit -v`)",
+                        name, strerror(errno));
 }
 
 /* ---- steps -------------------------------------------------------------------------- */

@@ -71,7 +71,7 @@ static void report_waiting(struct load_monitor *self) {
 static void *run_monitor(void *argument) {
     struct load_monitor *self = argument;
 #ifdef __linux__
-    (void)pthread_setname_np(pthread_self(), "the busy watch");
+    (void)pthread_setname_np(pthread_self(), "load monitor");
 #endif
     for (bool is_running = true; is_running;) {
         is_running = sleep_until_due(self);

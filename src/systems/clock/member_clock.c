@@ -131,18 +131,17 @@ bool member_clock_begin(struct member_clock *self, struct err_info *info) {
     if (error != 0)
         return err_describe(info, false,
                             UNSUPPORTED_PREFIX
-                            "ptrace is refused (%s), as it is by kernel.yama.ptrace_scope=3, "
-                            "by some containers, and under a debugger",
+                            "ptrace is denied (%s), as it is by kernel.yama.ptrace_scope=3, by "
+                            "some containers, and under a debugger",
                             strerror(error > 0 ? (int)error : ESRCH));
 
     if (!clock_calls_intercept())
-        return err_describe(info, false, UNSUPPORTED_PREFIX "seccomp is refused (%s)",
+        return err_describe(info, false, UNSUPPORTED_PREFIX "seccomp is denied (%s)",
                             strerror(errno));
     if (!probe_sees_step(self) || member_clock_set(self, self->initial_offset_us) < 0)
         return err_describe(info, false,
-                            UNSUPPORTED_PREFIX
-                            "a test program kept the true time; the kernel may not let a "
-                            "tracer write to the vDSO");
+                            UNSUPPORTED_PREFIX "a test program still saw the true time; the kernel "
+                                               "may not let a tracer write to the vDSO");
 
     return true;
 }

@@ -52,8 +52,9 @@ static void warn(struct clock_tracer *self, const char *description) {
         return;
 
     self->has_warned = true;
-    sandbox_io_report("warning ", text_temp("has %s that does not follow `clock`: %s", description,
-                                            errno == ENOEXEC ? "it has 32 bits" : strerror(errno)));
+    sandbox_io_report("warning ",
+                      text_temp("has %s that does not follow `clock`: %s", description,
+                                errno == ENOEXEC ? "it is a 32-bit program" : strerror(errno)));
 }
 
 /* ---- the table of tasks ----------------------------------------------------------------- */

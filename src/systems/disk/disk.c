@@ -109,8 +109,8 @@ static void reply_when_full(struct disk *self, const struct seccomp_notif *call)
     const enum full_disk_decision decision = full_disk_decide(self->folder, self->volume, call);
     if (decision == FULL_DISK_ACCESS_DENIED && !self->is_denial_reported)
         sandbox_io_report("error ",
-                          "has a disk that cannot be made full: this machine does not let us look "
-                          "into its processes (CAP_SYS_PTRACE, kernel.yama.ptrace_scope)");
+                          "has a disk that cannot be made full: this machine does not allow "
+                          "inspecting its processes (CAP_SYS_PTRACE, kernel.yama.ptrace_scope)");
 
     self->is_denial_reported |= decision == FULL_DISK_ACCESS_DENIED;
     reply(self, call->id,

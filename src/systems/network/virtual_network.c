@@ -269,9 +269,9 @@ void virtual_network_sync_links(struct virtual_network *self, const struct comma
         host_error(self->host, NODE_NONE,
                    text_temp("at most %d different rules can be in force", PACKET_RULES_MAX));
     if (change == RULES_UNCHANGED && system_command_kind(command) == SYSTEM_COMMAND_UNBLOCK)
-        network_note(&self->host->sim.network, NOTE_WARNING,
-                     text_temp("`unblock` found no rule with these words on %s",
-                               short_names(command->nodes).data));
+        network_note(
+            &self->host->sim.network, NOTE_WARNING,
+            text_temp("`unblock` found no matching rule on %s", short_names(command->nodes).data));
 
     sync_interfaces(self, command);
     external_client_update(&self->external, &ring->cuts, command,

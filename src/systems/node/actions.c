@@ -278,7 +278,7 @@ static void on_component_report(struct actions *self, uint8_t node, const char *
         emit_component(self, node, component, COMPONENT_STARTED, "");
     else if (text_starts_with(reply, "gone "))
         emit_component(self, node, component, COMPONENT_KILLED,
-                       "the system has done that while it was paused");
+                       "the system killed it while it was paused");
 }
 
 /* Forwards `revive` or `resume`.  Only the supervisor knows whether there is anything to do. */
@@ -378,7 +378,7 @@ void actions_tick(struct actions *self) {
         if (network_of(self)->node[node].alive)
             send_request(self, node, "abandon");
         (void)end_action(self, node, ACTION_TIMED_OUT, 0,
-                         text_temp("%s after %s (--set patience)", outcome, timeout.data));
+                         text_temp("%s after %s (--set wait-timeout)", outcome, timeout.data));
         return;
     }
 }

@@ -286,7 +286,7 @@ static void report_lookup_result(struct member_process *self, const char *line) 
     if (!text_equal(word, "found") && !text_equal(word, "missing") &&
         !text_equal(word, "unknown")) {
         put_stray_line(STDERR_FILENO,
-                       "`lookup` must answer found, missing or unknown, but said: ", line);
+                       "`lookup` must answer found, missing or unknown, but printed: ", line);
         return;
     }
 
@@ -376,7 +376,7 @@ static void on_output(struct member_process *self, enum member_job kind, const c
     if (kind == JOB_WRITE &&
         !is_valid_result) { /* otherwise the real reply would be attributed to the next number */
         put_stray_line(STDERR_FILENO,
-                       "the client must answer yes, no or unknown, but said: ", line);
+                       "the client must answer yes, no or unknown, but printed: ", line);
         put_stray_line(STDOUT_FILENO, "complaint says neither yes, no nor unknown, but: ", line);
         return;
     }

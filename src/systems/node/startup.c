@@ -319,7 +319,7 @@ static enum err tick_service(struct startup *self, struct err_info *info) {
         return ERR_NONE;
 
     struct text text = text_init(info->text, sizeof info->text);
-    text_addf(&text, "the store has not started within %s (--set patience): ",
+    text_addf(&text, "the store has not started within %s (--set wait-timeout): ",
               short_seconds(self->deadline_us).data);
     describe_with_log(self, &text);
     return ERR_USAGE;

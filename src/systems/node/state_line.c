@@ -31,11 +31,10 @@ static struct node_set strip_voters(struct host *host, uint8_t id, char *line) {
          name = strtok_r(NULL, ", \r", &rest)) {
         const uint8_t node = query_node_named(host, name);
         if (node == NODE_NONE) {
-            host_report_protocol_error(
-                host, id, PROTOCOL_ERROR_FIELD,
-                "'s state names the voter `%.40s`, which is no node; expected ROLE "
-                "[TERM [LEADER]] voters=A,B,C",
-                name);
+            host_report_protocol_error(host, id, PROTOCOL_ERROR_FIELD,
+                                       "'s state names the voter `%.40s`, which is not a node; "
+                                       "expected ROLE [TERM [LEADER]] voters=A,B,C",
+                                       name);
             return SET_EMPTY;
         }
 

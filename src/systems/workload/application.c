@@ -369,7 +369,7 @@ enum err application_check_start(const struct application *self, struct err_info
     if (keeps_exiting)
         text_addf(&text, ", and it has exited %u times", (unsigned)self->source[process].exits);
     else
-        text_addf(&text, " within %s (--set patience)", short_seconds(limit_us).data);
+        text_addf(&text, " within %s (--set wait-timeout)", short_seconds(limit_us).data);
     describe_output(self, &text);
     return ERR_USAGE;
 }

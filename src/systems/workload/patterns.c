@@ -38,10 +38,10 @@ static enum err compile(struct patterns *self, enum work_kind kind, const char *
                                      &error, &offset, NULL);
     if (self->code[kind] == NULL && error != PCRE2_ERROR_HEAP_FAILED) {
         (void)pcre2_get_error_message(error, message, sizeof message);
-        return err_describe(info, ERR_USAGE,
-                            "%s is a regular expression: %s, after `%.*s`; a `\\` before a "
-                            "character takes its meaning away",
-                            patterns_option(kind), (const char *)message, (int)offset, source);
+        return err_describe(
+            info, ERR_USAGE,
+            "%s is a regular expression: %s, after `%.*s`; escape a special character with `\\`",
+            patterns_option(kind), (const char *)message, (int)offset, source);
     }
 
     if (self->code[kind] != NULL)
@@ -157,7 +157,7 @@ static enum err add_group(struct system_setup *setup, enum work_kind kind, const
     if (kind == WORK_ENDS && !*has_group && !setup->has_app)
         return err_describe(
             info, ERR_USAGE,
-            "--ends has the group `%s`, so %s needs it, too, to tell which work ends", name,
+            "--ends has the group `%s`, so %s needs it, too, to identify which work ends", name,
             patterns_option(setup->works[0] != '\0' ? WORK_PIECE : WORK_BEGINS));
 
     *has_group = true;

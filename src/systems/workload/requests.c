@@ -33,7 +33,7 @@ static void start(struct requests *self, struct running_request *request, int64_
     self->next_us = now_us + HANG_INTERVAL_US;
     if (pid < 0) {
         sys_close(&output);
-        sandbox_io_report("refused ", "no process to run in");
+        sandbox_io_report("refused ", "cannot start a process");
         return;
     }
 
@@ -59,7 +59,7 @@ void requests_poll(struct requests *self, int64_t now_us) {
             if (now_us >= self->next_us)
                 start(self, request, now_us);
         } else if (now_us - request->started_us >= REQUEST_TIMEOUT_S * US_PER_S) {
-            sandbox_io_report("refused ", text_temp("no end within %d s", REQUEST_TIMEOUT_S));
+            sandbox_io_report("refused ", text_temp("timed out after %d s", REQUEST_TIMEOUT_S));
             end(request);
         } else if (output_bytes(request) > OUTPUT_MAX_BYTES) {
             sandbox_io_report("refused ", "too much output");

@@ -422,7 +422,7 @@ void service_describe_start(const struct service *self, struct text *out) {
         text_addf(out, "no line of the %s has matched %s", subject_noun(self),
                   patterns_option(first_pattern(self)));
     else if (!set_is_empty(starting_instances(self)))
-        text_addf(out, "the others get the time to start that the first has needed");
+        text_addf(out, "the others get as long to start as the first one needed");
     else if (work_cadence_is_known(&self->work, network_of(self)->now_us))
         text_add(out, "one node must work alone for a while");
     else
@@ -471,7 +471,7 @@ static enum err describe_exit_failure(const struct service *self, struct err_inf
     if (!has_worked(self))
         text_addf(&text, ", and no line has matched %s", patterns_option(first_pattern(self)));
     if (tail[0] != '\0')
-        text_addf(&text, "; its last words: %s", tail);
+        text_addf(&text, "; its last output: %s", tail);
     if (text_find(tail, strlen(tail), "refused") >= 0)
         text_add(&text, PORT_HINT);
     return ERR_USAGE;
@@ -506,7 +506,7 @@ static enum err describe_no_match(const struct service *self, struct err_info *i
     else if (programs->wait_timeout_us == 0)
         text_add(&text, self->work.every_us == 0
                             ? "\nIf it works only now and then, give --every DUR."
-                            : "\nIf it needs longer to start, give --set patience=DUR.");
+                            : "\nIf it needs longer to start, give --set wait-timeout=DUR.");
     return ERR_USAGE;
 }
 

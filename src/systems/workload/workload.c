@@ -216,19 +216,19 @@ bool workload_fails_to_start(const struct workload *self) {
 uint8_t workload_describe_start(const struct workload *self, struct text *out) {
     const uint8_t failing = failing_client(self);
     if (self->setup->has_external_client && self->clients.newest_us != 0) {
-        text_add(out, "the outside client cannot write (--set outside-client=no runs without)");
+        text_add(out, "the external client cannot write (--set outside-client=no runs without it)");
         if (failing != NODE_NONE)
             text_addf(out, "; it %s", self->client_error[CLIENT_EXTERNAL]);
         return NODE_NONE;
     }
 
     if (failing != NODE_NONE) {
-        text_addf(out, "no write succeeds (--client none runs without); %s %s",
+        text_addf(out, "no write succeeds (--client none runs without a client); %s %s",
                   client_name(failing).data, self->client_error[failing]);
         return NODE_NONE;
     }
 
-    text_add(out, "no client answers a write with `yes` (--client none runs without)");
+    text_add(out, "no client answers a write with `yes` (--client none runs without a client)");
     return set_first(header_client_nodes(&self->host->header));
 }
 
@@ -322,7 +322,7 @@ void workload_read_leaders_separately(struct workload *self) {
     const struct node_set leaders = query_distinct_leaders(self->host);
     if (set_count(leaders) > 1) {
         network_note(&self->host->sim.network, NOTE_SEPARATED,
-                     text_temp("%s are read back each on its own, and no longer reach each other",
+                     text_temp("%s are read back separately, and no longer reach each other",
                                short_names(leaders).data));
         clients_read_separately(clients_of(self), leaders);
     }

@@ -16,7 +16,7 @@
 
 enum { GAP_MAX = 4 }; /* up to this many unchanged cells are cheaper to rewrite than to skip */
 _Static_assert(sizeof(struct cell) == 12, "cells have no padding, so memcmp() compares them");
-_Static_assert(2 * STYLE_COUNT <= 64, "a set of looks fits into 64 bits");
+_Static_assert(2 * STYLE_COUNT <= 64, "a set of style keys fits into 64 bits");
 
 /* Appends the sequence that selects the cell's attributes and colours (SGR). */
 static void add_sgr(struct text *out, const struct cell *cell, enum theme theme) {

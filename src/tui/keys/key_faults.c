@@ -61,7 +61,7 @@ void key_undo(struct dashboard *d) {
     if (count == 0) {
         const bool is_wiped = !set_is_empty(state_wiped(d->view->state));
         status_message_error(d, "nothing to undo: %s",
-                             is_wiped ? "a wiped disk stays wiped" : "no fault is in force");
+                             is_wiped ? "a wiped disk stays wiped" : "no fault is active");
         return;
     }
 

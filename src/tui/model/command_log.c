@@ -346,7 +346,8 @@ static void write_wait_for_violation(const struct command_log *self, const struc
         return;
 
     const int64_t seconds = reproduce_scenario_us(state, header, until_us) / US_PER_S + 1;
-    print(out, "%s note the damage had happened by now\n", short_duration(seconds * US_PER_S).data);
+    print(out, "%s note the violation had happened by now\n",
+          short_duration(seconds * US_PER_S).data);
 }
 
 /* Returns the subject's parameters for saving this run, or the defaults. */
@@ -436,11 +437,11 @@ void command_log_write(const struct command_log *self, const struct state *state
     ENSURE(!lines.truncated);
     print(out, "# Recorded in the dashboard of %s", header->program);
     if (header->scenario[0] != '\0')
-        print(out, ", which played %s", header->scenario);
+        print(out, ", which ran %s", header->scenario);
 
     struct text command = text_local(8 * PROGRAM_BYTES);
     reproduce_describe_file(header, "FILE", 0, &command);
-    print(out, ".\n# Play it again: %s\n", command.data);
+    print(out, ".\n# Run it again: %s\n", command.data);
     if (has_overlap)
         fputs("# The run had a split brain.  The line `overlap` makes this scenario fail for as "
               "long as\n"

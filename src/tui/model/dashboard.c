@@ -12,7 +12,7 @@ const char *dashboard_readonly_reason(const struct dashboard *d) {
     if (d->is_readonly)
         return "--readonly: keys that act on the cluster do nothing";
     if (!d->is_live)
-        return "this is a recording: it can be looked at, but not changed";
+        return "this is a recording: it cannot be changed";
     if (!d->has_ended)
         return NULL;
 

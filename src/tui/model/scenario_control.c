@@ -47,7 +47,7 @@ bool scenario_control_start(struct dashboard *d, const char *name) {
 
 void scenario_control_stop(struct dashboard *d) {
     if (!dashboard_is_running_scenario(d)) {
-        status_message_error(d, "no scenario is playing; L lists them");
+        status_message_error(d, "no scenario is running; L lists them");
         return;
     }
 

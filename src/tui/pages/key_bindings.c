@@ -31,7 +31,7 @@ const struct key key_bindings_full[] = {
     { ".", key_step, "one hop", .rank = -1, .when = IF_CAN_STEP },
     { ",", key_jump, "back", "step back in time", .rank = -1, .when = IF_PAST },
     { ".", key_step, "forward", "step forward", .rank = -1, .when = IF_PAST },
-    { "n", playback_go_to_present, "now", "go to the latest moment", .rank = -1, .when = IF_PAST },
+    { "n", playback_go_to_present, "now", "go to the present", .rank = -1, .when = IF_PAST },
 
     { "K", key_kill_leader, "kill leader", "kill the leader", .rank = 1, KEY_CHANGES_CLUSTER,
       IF_LEADER },

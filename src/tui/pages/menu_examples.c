@@ -117,7 +117,7 @@ static void fill(struct menu *menu, const char *search) {
 }
 
 void menu_examples(struct dashboard *d) {
-    menu_open(d, "library: ✓ done, ▸ next", open_scenario, fill);
+    menu_open(d, "examples: ✓ done, ▸ next", open_scenario, fill);
 }
 
 static void add_example_programs(struct menu *menu) {

@@ -80,9 +80,9 @@ void fault_menu_offer_prompt(const struct fault_menu *menu, const char *line, co
 static void offer_repairs(const struct fault_menu *menu) {
     fault_menu_offer(menu, "plug {target}", "its cable is plugged in again");
     if (set_has(menu->view->state->partly_down, menu->node))
-        fault_menu_offer(menu, "revive {target}", "what is down in it starts again");
+        fault_menu_offer(menu, "revive {target}", "its stopped parts start again");
     if (set_has(menu->view->state->partly_paused, menu->node))
-        fault_menu_offer(menu, "resume {target}", "what hangs in it continues");
+        fault_menu_offer(menu, "resume {target}", "its paused parts continue");
     if (set_has(menu->view->incident.bad_disks, menu->node))
         fault_menu_offer(menu, "disk {target} works", "its disk works again");
     if (menu->view->state->clock_offset_us[menu->node] != 0)

@@ -68,7 +68,7 @@ static void explain_role(struct dashboard *d, uint8_t node) {
     if (!explains_events(d))
         text_addf(&title, "what has %s logged?", node_name(node));
     else if (!d->view->header.subject->has_known_rules)
-        text_addf(&title, "what does %s say?", node_name(node));
+        text_addf(&title, "what does %s report?", node_name(node));
     else
         text_addf(&title, "why does %s%s lead?", node_name(node), leads ? "" : " not");
 }
@@ -280,12 +280,12 @@ static void seek_to_event(struct dashboard *d) {
 static const struct key keys[] = {
     { "v", toggle_rule, "the rule",
       "show or hide the rule that decided, with all of its conditions", .available = IF_BUILTIN },
-    { "Enter", seek_to_event, "go there", .help = "look at the cluster as it was then",
+    { "Enter", seek_to_event, "go there", .help = "show the cluster as it was then",
       .available = IF_NOT_POLLED },
     { "Left Right", step_event, "earlier, later",
       "the event before or after; , and . stop at each message, too", .aliases = ", .",
       .available = IF_NOT_POLLED },
-    { "Tab 1-9", step_node, "node", "ask about another node", .aliases = "0 S-Tab" },
+    { "Tab 1-9", step_node, "node", "explain another node", .aliases = "0 S-Tab" },
     { 0 },
 };
 

@@ -284,8 +284,7 @@ static void search(struct dashboard *d) {
 static const struct key keys[] = {
     { "Enter", choose_row, "choose", "choose the row under the cursor", .aliases = "Space" },
     { "Up Down", move, "move", "from row to row", .aliases = "Tab S-Tab " KEYS_SCROLL_ALIASES },
-    { "/", search, "search", "library: show only rows that contain a text",
-      .is_useful = is_searchable },
+    { "/", search, "search", "examples: show only matching rows", .is_useful = is_searchable },
     { 0 },
 };
 

@@ -130,7 +130,7 @@ static bool run_preference(struct dashboard *d, const char *rest) {
 }
 
 static const struct prompt_command prompt_commands[] = {
-    { "play", "play NAME|FILE", "play a scenario on this cluster", scenario_control_start,
+    { "play", "play NAME|FILE", "run a scenario on this cluster", scenario_control_start,
       .name = scenario_control_builtin_name },
     { "open", "open NAME|FILE", "start a scenario on a new cluster, in place of this one",
       next_run_open, .name = scenario_control_builtin_name },
@@ -142,19 +142,20 @@ static const struct prompt_command prompt_commands[] = {
     { "beside", "beside [CLUSTER | off]",
       "show a second cluster with the same faults: quorum none, raft, python3 node.py, built-in",
       run_compare, .name = compare_mode_program_name },
-    { "stop", "stop", "stop the scenario; what it did stays", .action = scenario_control_stop },
+    { "stop", "stop", "stop the scenario without undoing its faults",
+      .action = scenario_control_stop },
     { "until", "until [CONDITION | off]",
       "stop the clock when a condition becomes true: leader A, term 4, lease < 200ms, violation",
       .run = run_until },
-    { "save", "save [NAME]", "save what was done so far as a scenario", .run = save_scenario },
+    { "save", "save [NAME]", "save the run so far as a scenario", .run = save_scenario },
     { "save-screen", "save-screen [NAME]", "write the screen as a new .txt, .ans or .svg file",
       .run = save_screen },
     { "report", "report [NAME]", "write a report as a new .html or .md file", .run = save_report },
     { "speed", "speed X", "speed of the cluster's clock, 0.01 to 10, or auto",
       .run = run_preference },
     { "theme", "theme NAME", "choose other colours", run_preference, .name = theme_name },
-    { "forget", "forget", "forget which lessons are done", .action = progress_reset },
-    { "help", "help [TEXT]", "every word, command and statement; only lines that contain a text",
+    { "forget", "forget", "reset the course progress", .action = progress_reset },
+    { "help", "help [TEXT]", "list terms, commands and statements; TEXT filters them",
       .run = glossary_open },
     { "stop-clock", "stop-clock", "stop or start the clock", .action = key_pause },
     { "undo", "undo", "undo the last fault", .action = key_undo },
@@ -507,7 +508,7 @@ static bool run_line(struct dashboard *d) {
 
     prompt.error_at = (int)(text - line);
     if (has_time)
-        return status_message_error(d, "leave out the time: a statement is carried out at once");
+        return status_message_error(d, "omit the time: a statement runs immediately");
 
     return run_restart(d, text);
 }

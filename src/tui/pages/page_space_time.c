@@ -607,7 +607,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     else if (canvas.is_at_last_election)
         text_add(&heading, ", nothing since: End follows");
     else if (d->playhead->is_past)
-        text_add(&heading, ", up to the moment shown");
+        text_add(&heading, ", up to the time shown");
 
     draw_frame(cells, layout->body, layout->is_boxed ? FRAME_BOX : FRAME_TOP_LINE, STYLE_FRAME,
                "space-time", heading.data);
@@ -782,7 +782,7 @@ static void seek_to_event(struct dashboard *d) {
 static const struct key keys[] = {
     { "Up Down", select_next_event, "pick",
       .help = "the event before or after, on the selected node's line" },
-    { "Enter", seek_to_event, "go there", "look at the cluster as it was at the picked event",
+    { "Enter", seek_to_event, "go there", "show the cluster as it was at the picked event",
       .is_useful = has_selected_event },
     { "Z X", zoom, "zoom", "zoom in or out", .aliases = "x" },
     { "PgUp PgDn", scroll, "scroll", "earlier, later; Home: the beginning of the run",

@@ -88,7 +88,7 @@ bool save_scenario(struct dashboard *d, const char *path) {
     reproduce_describe_file(header, file, 0, &command);
 
     struct text message = status_message_begin(d);
-    text_add(&message, "saved; play it again: ");
+    text_add(&message, "saved; run it again: ");
     text_add(&message, command.data);
 
     return true;
@@ -103,7 +103,7 @@ bool save_screen(struct dashboard *d, const char *path) {
     enum screenshot_format format;
     name_file(path, ".svg", file);
     if (!screenshot_format(file, &format))
-        return status_message_error(d, "expected a file's name that ends in .txt, .ans or .svg");
+        return status_message_error(d, "expected a file name that ends in .txt, .ans or .svg");
 
     screen_draw(d); /* redraw without the prompt */
     struct err_info info;

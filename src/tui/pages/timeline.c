@@ -91,8 +91,8 @@ void timeline_draw(struct dashboard *d, const struct layout *layout, struct cell
     }
 
     /* Label the columns of dropped history if one stays visible on each side of the label. */
-    if (dropped_cols > (int)sizeof " forgotten ")
-        cells_text(cells, rect, 0, 1, STYLE_DIM, " forgotten ");
+    if (dropped_cols > (int)sizeof " discarded ")
+        cells_text(cells, rect, 0, 1, STYLE_DIM, " discarded ");
 
     if (d->playhead->is_past)
         cells_set_reverse(cells, rect, 0, playhead, 1, true);

@@ -153,7 +153,7 @@ struct work_line {
     char job[WORK_JOB_BYTES];
     char token[EVENT_WORD_BYTES]; /* as printed; parse with text_parse_uint() */
 };
-_Static_assert(sizeof(struct work_line) <= EVENT_TEXT_BYTES, "it lies in own_text");
+_Static_assert(sizeof(struct work_line) <= EVENT_TEXT_BYTES, "must fit in the event's text");
 #define work_line(event)                                                                           \
     ((__typeof__(PRIVATE_DATA_POINTER(struct work_line, (event)->private_data)))(event)            \
          ->custom_text)
@@ -166,7 +166,7 @@ struct app_status {
     char oldest_job[WORK_JOB_BYTES]; /* oldest unfinished job */
     struct app_connections connections;
 };
-_Static_assert(sizeof(struct app_status) <= EVENT_TEXT_BYTES, "it lies in own_text");
+_Static_assert(sizeof(struct app_status) <= EVENT_TEXT_BYTES, "must fit in the event's text");
 #define app_status(event)                                                                          \
     ((__typeof__(PRIVATE_DATA_POINTER(struct app_status, (event)->private_data)))(event)           \
          ->custom_text)
@@ -176,7 +176,7 @@ struct logged_line {
     char text[MATCHED_TEXT_BYTES];
     char problem[PROBLEM_NAME_BYTES];
 };
-_Static_assert(sizeof(struct logged_line) <= EVENT_TEXT_BYTES, "it lies in own_text");
+_Static_assert(sizeof(struct logged_line) <= EVENT_TEXT_BYTES, "must fit in the event's text");
 #define logged_line(event)                                                                         \
     ((__typeof__(PRIVATE_DATA_POINTER(struct logged_line, (event)->private_data)))(event)          \
          ->custom_text)

@@ -199,8 +199,8 @@ bool work_has_breaks(const struct work *self, uint8_t lock);
 /* Returns true if the overlap shows that the service needs fencing tokens but has none. */
 bool work_needs_fencing(const struct work *self, const struct work_overlap *overlap);
 #define WORK_FENCING_ADVICE                                                                        \
-    "No lock can stop work that is under way: send a fencing token with each write, and let the "  \
-    "resource refuse old ones."
+    "No lock can stop work that is in flight: send a fencing token with each write, and let the "  \
+    "resource reject old ones."
 /* Appends a sentence on how the work was measured. */
 void work_describe_method(const struct work *self, struct text *out);
 /* Describes a SYSTEM_EVENT_WORK, SYSTEM_EVENT_EXIT or SYSTEM_EVENT_STORE_WAIT. */

@@ -111,12 +111,12 @@ const struct custom_unchecked_reason *app_checker_unchecked_reason(const struct 
             "your application slowed down before any fault, but its load must be steady",
     };
     static const struct custom_unchecked_reason not_recovered = {
-        .text = "the run ended before its time was up",
+        .text = "the run ended before its recovery deadline",
         .forbids_pass = true,
         .inconclusive_text = "your application had not been seen to recover when the run ended",
     };
     static const struct custom_unchecked_reason jobs_open = {
-        .text = "its jobs were still awaited",
+        .text = "its jobs were still pending",
         .forbids_pass = true,
         .inconclusive_text =
             "jobs of your application were still open when the run ended (--set job-timeout)",

@@ -110,7 +110,7 @@ void ineffective_faults_describe(const struct ineffective_faults *self, int64_t 
     const struct ineffective_fault *first = &self->fault[0];
     text_add(out, note_info[NOTE_WARNING].label);
     text_addf(out, "`%s` was not seen to %s, so it may have tested nothing", first->command,
-              first->target == RESOURCE_DISK ? "hold up or fail any disk call"
+              first->target == RESOURCE_DISK ? "delay or fail any disk call"
                                              : "drop any packet between nodes");
     if (overdue_count > 1)
         text_addf(out, "; likewise %d later fault%s", overdue_count - 1,

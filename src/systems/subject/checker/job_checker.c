@@ -81,7 +81,8 @@ void job_checker_unchecked(const struct monitor *monitor, struct unchecked *out)
     static const struct custom_unchecked_reason none_finished = {
         .text = "no job was finished",
         .forbids_pass = true,
-        .inconclusive_text = "no line has finished a job, so none could be seen to be repeated",
+        .inconclusive_text =
+            "no output line reported a finished job, so repeated jobs could not be detected",
     };
 
     if (has_finished_none(monitor)) {

@@ -32,8 +32,8 @@ const struct property_info work_properties[] = {
       "with a group `job`: no job of a service or an application is finished twice",
       IS_SAFETY | ON_REQUEST | GUARDS_DATA, job_checker_repeated },
     { "J2", "at-least-once", "at least once", "a job is skipped",
-      "with that and --every: each period has its job, unless a fault excuses it; with --app: each "
-      "job that begins ends",
+      "with a group `job` and --every: each period has its job, unless a fault prevents it; with "
+      "--app: each job that begins ends",
       ON_REQUEST | GUARDS_DATA, job_checker_skipped },
     { 0 },
 };

@@ -67,11 +67,12 @@ static void check_lock_overlaps(struct monitor *monitor, uint8_t lock, int64_t k
         return;
     }
 
-    struct text text = violations_add_overdue(&monitor->found, deadline_us, PROPERTY_SINGLE_LEADER,
-                                              "%s work at once", short_names(overlap.nodes).data);
+    struct text text =
+        violations_add_overdue(&monitor->found, deadline_us, PROPERTY_SINGLE_LEADER,
+                               "%s work at the same time", short_names(overlap.nodes).data);
     work_add_lock(work->lock[lock].name, &text);
     if (has_no_exclusion)
-        text_add(&text, ", and most of the work is done by several at once");
+        text_add(&text, ", and most of the work is done by several at the same time");
     else if (!any_fails)
         text_addf(&text, "%s more than %s", sum.earlier_us > 0 ? OVERLAP_SUM_TEXT : " for",
                   short_time(limit_us(monitor)).data);
@@ -196,7 +197,7 @@ static struct unchecked find_unchecked(const struct monitor *monitor, int64_t no
 static bool describe_violation(enum property property, const struct summary *summary,
                                struct text *out) {
     if (property == PROPERTY_SINGLE_LEADER)
-        text_addf(out, "%s worked at once", short_names(summary->split_nodes).data);
+        text_addf(out, "%s worked at the same time", short_names(summary->split_nodes).data);
     else if (property == PROPERTY_RISING_TOKENS)
         text_add(out, TOKEN_VIOLATION_TEXT);
     else if (property == PROPERTY_STORE_DURABILITY)

@@ -79,9 +79,9 @@ static void check_writers(struct monitor *monitor) {
         system_monitor(monitor)->has_reported_split)
         return;
 
-    struct text text =
-        violations_add(&monitor->found, PROPERTY_SINGLE_LEADER, "%s acknowledge writes at once",
-                       short_names(metrics.split_nodes).data);
+    struct text text = violations_add(&monitor->found, PROPERTY_SINGLE_LEADER,
+                                      "%s acknowledge writes at the same time",
+                                      short_names(metrics.split_nodes).data);
     if (limit_us != OVERLAP_ANY_US)
         text_addf(&text, " for more than %s", short_time(limit_us).data);
     system_monitor(monitor)->has_reported_split = true;

@@ -197,8 +197,8 @@ static struct phrase describe_workers(struct node_set workers) {
 static struct phrase describe_no_workers(const struct state *state, int64_t now_us) {
     const struct work_lock *vacant = service_vacant_lock(state, now_us);
     if (vacant == NULL || set_is_empty(service_workers(state, now_us)))
-        return phrase_format("no copy works");
-    return phrase_format("no copy works under the lock `%s`", vacant->name);
+        return phrase_format("nobody works");
+    return phrase_format("nobody works under the lock `%s`", vacant->name);
 }
 
 static struct phrase describe_start(const struct state *state) {
@@ -206,7 +206,7 @@ static struct phrase describe_start(const struct state *state) {
     const char *problem = service_store_problem(state, NULL);
     if (work->lock_count > 0)
         return phrase_format(
-            "starting: ringleader waits for all copies, and learns how often they work");
+            "starting: waiting for all instances, and learning how often they work");
     if (problem != NULL && situation_has_started(state))
         return phrase_format("starting: the store %s", problem);
     return phrase_format("starting: no line of the service has matched %s yet",
@@ -222,8 +222,7 @@ static struct phrase describe_no_work(const struct state *state, int64_t now_us,
     const struct phrase nobody = describe_no_workers(state, now_us);
     struct phrase obstacle = first_obstacle(state, holder, now_us);
     if (phrase_is_empty(&obstacle) && service_vacant_lock(state, now_us) == NULL)
-        return phrase_format(
-            "no copy works at the moment, but this gap is too short to be downtime");
+        return phrase_format("nobody works right now, but this gap is too short to be downtime");
 
     out->severity = SITUATION_WARN;
     if (set_is_empty(set_intersect(instances, state_running(state)))) {
@@ -298,7 +297,7 @@ static struct phrase summarize(const struct state *state, int64_t now_us, struct
         if (!set_is_empty(workers))
             return phrase_format("%s, although the store %s", describe_workers(workers).data,
                                  problem);
-        return phrase_format("the store %s, and no copy works%s", problem,
+        return phrase_format("the store %s, and nobody works%s", problem,
                              service_vacant_lock(state, now_us) != NULL ? ": that is downtime"
                                                                         : "");
     }

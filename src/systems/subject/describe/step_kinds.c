@@ -51,7 +51,7 @@ static void add_lost(const struct sentence *self) {
 
 static void add_missing_writes(const struct sentence *self) {
     const struct incident_step *step = self->step;
-    text_addf(self->out, "%s lacks %s %swrite%s", node_name(step->node),
+    text_addf(self->out, "%s is missing %s %swrite%s", node_name(step->node),
               short_count((uint64_t)step->amount).data,
               sentence_is_brief(self) ? "" : "acknowledged ", plural((uint64_t)step->amount));
 }
@@ -134,11 +134,11 @@ static void add_no_work(const struct sentence *self) {
 static void add_store_wait(const struct sentence *self) {
     if (!sentence_is_full(self)) {
         sentence_expand(self,
-                        sentence_is_brief(self) ? "$ gets no answer" : "$ waits for the store");
+                        sentence_is_brief(self) ? "$ gets no reply" : "$ waits for the store");
         return;
     }
 
-    sentence_expand(self, "$ waits for an answer from the store");
+    sentence_expand(self, "$ waits for a reply from the store");
     if (self->step->amount > 0)
         text_addf(self->out, ", for %s", short_seconds(self->step->amount).data);
 }
@@ -219,7 +219,7 @@ const struct incident_step_info system_steps[] = {
                           .brief = "$ leads the store" },
     [ROW(LATE_TOKEN)] = { "late-token", "!", INCIDENT_STYLE_WARN, IS_CONTEXT | IS_QUOTATION,
                           .brief = "$'s token is old",
-                          .full = "the resource must refuse $'s work with %" },
+                          .full = "the resource must reject $'s work with %" },
     [ROW(WRONG_TOKEN)] = { "wrong-token", "✗", INCIDENT_STYLE_BAD,
                            IS_CONTEXT | IS_HIGHLIGHTED | IS_QUOTATION,
                            .brief = "$'s token is wrong", .full = "$ has got %" },

@@ -49,7 +49,7 @@ static void describe_role(const struct state *before, const struct event *event,
     else if (set_has(state_store(before), event->node) && text_equal(role, "store"))
         text_addf(out, "%s serves as the store", node);
     else if (text_equal(role, ROLE_NAME_WORKING))
-        text_addf(out, "%s works beside the leader", node);
+        text_addf(out, "%s works alongside the leader", node);
     else if (before->node[event->node].has_led && event->role != ROLE_LEADER)
         text_addf(out, "%s has stopped working", node);
 }

@@ -65,7 +65,7 @@ static struct phrase summarize_primaries(const struct state *state, struct node_
     out->severity = is_split ? SITUATION_BAD : SITUATION_WARN;
     out->advice = ADVICE_HEAL;
     if (is_split)
-        return phrase_format("split brain: primaries that are apart have acknowledged writes");
+        return phrase_format("split brain: partitioned primaries have acknowledged writes");
 
     return phrase_format("%s, but are not all connected", name_primaries(primaries).data);
 }
@@ -109,7 +109,7 @@ struct phrase system_status_line(const struct state *state, int64_t now_us, stru
 
     out->severity = SITUATION_WARN;
     out->advice = set_is_empty(state_stuck_disks(state)) ? ADVICE_NONE : ADVICE_FIX_DISK;
-    return phrase_format("%s says that it leads, but acknowledges no writes", node_name(leader));
+    return phrase_format("%s claims to lead, but acknowledges no writes", node_name(leader));
 }
 
 /* ---- node faults ---- */

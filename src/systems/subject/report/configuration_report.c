@@ -16,7 +16,7 @@
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
 
-#define UNLISTED_CHANGES "%u more were replaced or left out, for which this list has no room."
+#define UNLISTED_CHANGES "%u more were replaced or left out, but do not fit in this list."
 #define UNLISTED_SETTINGS "The trace has %u more."
 
 static const struct server_settings *settings_of(const struct finished_run *run) {
@@ -130,10 +130,10 @@ static void describe_mismatches(const struct trace_header *header, struct text *
 
     struct node_line line;
     for (const char *at = assignment->same_identity; node_lines_next(&at, &line);)
-        text_addf(out,
-                  "%s have the same `%s` in your files, and keep it in the test. It is meant "
-                  "to be unique.\n",
-                  short_names(line.nodes).data, line.text);
+        text_addf(
+            out,
+            "%s have the same `%s` in your files, and keep it in the test. It should be unique.\n",
+            short_names(line.nodes).data, line.text);
 }
 
 /* Appends the member list, or a note that the files do not determine the node kinds. */
@@ -292,9 +292,10 @@ static const char *explain_reason(const char *reason) {
         { "path", "Only the files and folders of the run were used." },
         { "certificate", "The certificates and keys of other machines were not used." },
         { "command", "A command that was written for other machines could do harm." },
-        { "process", "The test bench chose what ran, with which user, log, priority and room." },
+        { "process",
+          "The test bench chose what ran, and its user, log, priority and resource limits." },
         { "access", "The test's clients and nodes needed full access." },
-        { "service", "Services beside the cluster, as for mail or metrics, were not run." },
+        { "service", "Auxiliary services, such as mail or metrics, were not run." },
         { "installed", "The plugins, locales and time zones of other machines were not used." },
         { "unset", "No file had it, and the test bench's value replaced the server's default." },
     };

@@ -28,7 +28,8 @@ void sandbox_customize_phrases(struct report_phrases *phrases) {
     meaning[SETTING_MOVABLE_CLOCKS] = "The processes were traced, so that their clocks could jump.";
     meaning[SETTING_SWITCHOVER_FIRST] = "The first node was to hand over before the clients began.";
 
-    phrases->setting_comment[SETTING_FAILOVER] = "This is the time allowed for one, not a result.";
+    phrases->setting_comment[SETTING_FAILOVER] =
+        "This is the time allowed for a failover, not a measurement.";
     phrases->node_part = "the manager or server";
 }
 
@@ -41,9 +42,11 @@ void sandbox_add_settings(struct document *document, const struct run_record *re
                                                              : "The software under test");
     if (setup->driver[0] != '\0')
         document_add(document, BLOCK_ROW,
-                     "driver\t%s\tWhat the test bench's own clients wrote with.", setup->driver);
+                     "driver\t%s\tThe client library of the test bench's own clients.",
+                     setup->driver);
     if (setup->driver_timeout_us > 0)
-        document_add(document, BLOCK_ROW, "driver timeout\t%s\tHow long they waited for an answer.",
+        document_add(document, BLOCK_ROW,
+                     "driver timeout\t%s\tHow long these clients waited for a reply.",
                      summary_time(setup->driver_timeout_us).data);
 
     sections_add_setting_rows(document, header);
@@ -53,13 +56,13 @@ void sandbox_add_settings(struct document *document, const struct run_record *re
 /* The effect of each command, as a phrase that follows the node names. */
 static const char *const effects[SYSTEM_COMMAND_NONE] = {
     [SYSTEM_COMMAND_CRASH_MANAGER] =
-        "had only the manager killed, as with `kill -9`, while the other processes went on",
+        "had only the manager killed, as with `kill -9`, while the other processes kept running",
     [SYSTEM_COMMAND_CRASH_SERVER] = "had only the server killed",
     [SYSTEM_COMMAND_STOP_MANAGER] = "had only the manager shut down gracefully",
     [SYSTEM_COMMAND_STOP_SERVER] = "had only the server shut down gracefully",
     [SYSTEM_COMMAND_PAUSE_MANAGER] = "had only the manager paused",
     [SYSTEM_COMMAND_PAUSE_SERVER] = "had only the server paused",
-    [SYSTEM_COMMAND_CALL] = "received the request to run this action of the system's file",
+    [SYSTEM_COMMAND_CALL] = "received the request to run this action of the system's adapter",
     [SYSTEM_COMMAND_BLOCK] = "got a firewall rule that stopped these packets",
     [SYSTEM_COMMAND_UNBLOCK] = "had this firewall rule removed",
 };
@@ -69,7 +72,7 @@ void sandbox_caption(const struct command *command, const struct command_context
     const enum system_command_kind kind = system_command_kind(command);
     switch (kind) {
     case SYSTEM_COMMAND_READ:
-        text_add(out, "The clients were told to read back all acknowledged writes");
+        text_add(out, "The clients began to read back all acknowledged writes");
         break;
     case SYSTEM_COMMAND_SEARCH_LOG:
         text_add(out, "The logs were searched for a text");

@@ -53,11 +53,11 @@ static void describe_service(const struct trace_header *header, struct text *out
 
 static void define_metrics(const char *definition[]) {
     definition[SUMMARY_FAILOVER] =
-        "The longest time from a fault that struck the working copy until another copy worked.";
+        "The longest time from a fault on the working instance until another instance worked.";
     definition[SUMMARY_DOWNTIME] =
-        "The total time in which no copy worked, even if the store was down.";
+        "The total time in which no instance worked, even if the store was down.";
     definition[SUMMARY_SPLIT_BRAIN] =
-        "The total time in which two copies worked under the same lock.";
+        "The total time in which two instances worked under the same lock.";
     definition[SUMMARY_LOST_WRITES] =
         "Writes of the test bench's own clients that the store acknowledged and then lost. These "
         "clients also measure the store's downtime and split brain.";
@@ -65,9 +65,9 @@ static void define_metrics(const char *definition[]) {
 
 static void define_store_metrics(const char *definition[]) {
     definition[SUMMARY_FAILOVER] =
-        "The longest time from a fault that struck the store's leader until another node led it.";
+        "The longest time from a fault on the store's leader until another node led the store.";
     definition[SUMMARY_DOWNTIME] =
-        "The total time in which no write of the test bench's own clients succeeded and was kept.";
+        "The total time in which no write of the test bench's own clients succeeded durably.";
     definition[SUMMARY_SPLIT_BRAIN] =
         "The total time in which two leaders of the store both acknowledged their writes.";
     definition[SUMMARY_LOST_WRITES] =
@@ -76,36 +76,39 @@ static void define_store_metrics(const char *definition[]) {
 
 static const char *precision(const struct system_setup *setup) {
     if (setup->works[0] != '\0')
-        return "Work was measured, not belief: a copy works while it prints lines that match "
+        return "Work was measured, not belief: an instance works while it prints lines that match "
                "--works. The times are only as exact as these lines are frequent.";
 
-    return "Belief was measured, not work: a copy counts as working from --begins to --ends, even "
-           "while it is blocked.";
+    return "Belief was measured, not work: an instance counts as working from --begins to --ends, "
+           "even while it is blocked.";
 }
 
 static void explain_settings(const char *meaning[]) {
-    meaning[SETTING_NODES] = "The number of copies of the service. They are called A, B and so on.";
-    meaning[SETTING_PROGRAM] = "The command that each copy ran.";
-    meaning[SETTING_OVERLAP] = "The test fails if two copies work at once for longer than this, in "
-                               "all, from one fault to the next.";
-    meaning[SETTING_RECOVER] = "The test fails if no copy works this long after the last fault.";
+    meaning[SETTING_NODES] =
+        "The number of instances of the service. They are called A, B and so on.";
+    meaning[SETTING_PROGRAM] = "The command that each instance ran.";
+    meaning[SETTING_OVERLAP] = "The test fails if two instances work at the same time for longer "
+                               "than this in total between two faults.";
+    meaning[SETTING_RECOVER] =
+        "The test fails if no instance works this long after the last fault.";
     meaning[SETTING_STABLE] =
-        "The test fails if a working copy that reaches the store does not stay.";
+        "The test fails if a working instance that reaches the store is replaced.";
     meaning[SETTING_WAIT_TIMEOUT] =
-        "The run ends if it has to wait longer than this for a copy to work.";
+        "The run ends if it has to wait longer than this for an instance to work.";
     meaning[SETTING_TIMEOUTS] = "Whether the store's own timeouts were shortened. Those of the "
                                 "service were left as they are.";
 
-    meaning[SETTING_STORE] = "Where the copies took their lock.";
+    meaning[SETTING_STORE] = "The store that held the instances' lock.";
     meaning[SETTING_STORE_NODES] =
-        "The number of the store's nodes, which follow those of the copies.";
+        "The number of store nodes. Their names follow those of the instances.";
     meaning[SETTING_CLIENT] = "The command that wrote to the store and read the writes back.";
     meaning[SETTING_MAX_LOST] = "The test fails if the store loses more writes than this.";
     meaning[SETTING_WORKS] = "Each line of the service that matched this was a piece of work.";
-    meaning[SETTING_BEGINS] = "With a line that matched this, a copy began to work.";
-    meaning[SETTING_ENDS] = "With a line that matched this, a copy ended its work.";
+    meaning[SETTING_BEGINS] = "A matching line marked the start of an instance's work.";
+    meaning[SETTING_ENDS] = "A matching line marked the end of an instance's work.";
     meaning[SETTING_EVERY] = "The period in which the service was to run one job.";
-    meaning[SETTING_IDLE] = "A copy without a line of work for this long had stopped working.";
+    meaning[SETTING_IDLE] =
+        "An instance that printed no work line for this long counted as stopped.";
 }
 
 static void customize_phrases(const struct trace_header *header, struct report_phrases *phrases) {
@@ -122,16 +125,16 @@ static void customize_phrases(const struct trace_header *header, struct report_p
     phrases->omits_lost_writes = true;
     phrases->precision = precision(setup);
     phrases->check[PROPERTY_SINGLE_LEADER] =
-        "two copies do not work under the same lock for longer than --overlap";
+        "two instances do not work under the same lock for longer than --overlap";
 
     if (setup->groups.has_job) {
         phrases->check[PROPERTY_AT_MOST_ONCE] = "no job is finished twice";
         phrases->check[PROPERTY_AT_LEAST_ONCE] =
-            "each period has its job, unless a fault excuses it";
+            "each period has its job, unless a fault prevents it";
         phrases->check[PROPERTY_SINGLE_LEADER] =
-            "two copies do not run the same job at once for longer than --overlap";
+            "two instances do not run the same job at the same time for longer than --overlap";
         phrases->definition[SUMMARY_SPLIT_BRAIN] =
-            "The total time in which two copies ran the same job.";
+            "The total time in which two instances ran the same job.";
     }
 
     phrases->prerequisites =
@@ -168,8 +171,8 @@ static void add_notes(struct document *document, const struct summary *summary,
     add_jobs(document, summary);
     if (summary->is_split_instantaneous)
         document_add_with_tone(document, BLOCK_PARAGRAPH, TONE_STRONG,
-                               "A single piece of work of one copy lay within the work of another. "
-                               "Such an overlap has no length.");
+                               "A single piece of work of one instance fell within the work of "
+                               "another. Such an overlap has no length.");
     document_add(document, BLOCK_NOTE, "%s", precision(system_setup(header)));
 }
 

@@ -69,7 +69,7 @@ static void describe_load(const struct trace_header *header, struct text *out) {
     const uint8_t nodes = header->elect.nodes;
     const struct node_set with_client = header_client_nodes(header);
     if (system_setup(header)->has_clients)
-        text_addf(out, " A client beside %s%s wrote up to ten times a second.",
+        text_addf(out, " A client on %s%s wrote up to ten times a second.",
                   set_count(with_client) == nodes ? "each node" : "each of ",
                   set_count(with_client) == nodes ? "" : short_names(with_client).data);
     if (system_setup(header)->has_external_client)
@@ -87,7 +87,7 @@ static void define_metrics(const struct trace_header *header, struct report_phra
     }
 
     definition[SUMMARY_DOWNTIME] = system_setup(header)->has_external_client
-                                       ? "The total time in which no write of the outside client "
+                                       ? "The total time in which no write of the external client "
                                          "succeeded. A write that was lost later counts as failed."
                                        : "The total time in which no write succeeded. A write that "
                                          "was lost later counts as failed.";
@@ -107,8 +107,8 @@ static void define_metrics(const struct trace_header *header, struct report_phra
 static void explain_settings(const struct system_setup *setup, const char *meaning[]) {
     meaning[SETTING_WAIT_TIMEOUT] =
         "The run ends if it has to wait longer than this for a single leader.";
-    meaning[SETTING_KINDS] = "What these nodes were there for. Only members were expected to lead.";
-    meaning[SETTING_LEADERS] = "With many, every node that took writes counted as a leader.";
+    meaning[SETTING_KINDS] = "The purpose of these nodes. Only members were expected to lead.";
+    meaning[SETTING_LEADERS] = "With many, every node that accepted writes counted as a leader.";
 
     meaning[SETTING_STATE] = "The command that asked each node for its role.";
     meaning[SETTING_CLIENT] = "The command that wrote to the cluster and read the writes back.";
@@ -119,17 +119,18 @@ static void explain_settings(const struct system_setup *setup, const char *meani
 
     meaning[SETTING_APP] = "The application that ran outside the cluster.";
     meaning[SETTING_WORKS] = "The application was served whenever it printed such a line.";
-    meaning[SETTING_BEGINS] = "With such a line, a job of the application began.";
-    meaning[SETTING_ENDS] = "With such a line, it ended.";
+    meaning[SETTING_BEGINS] = "A matching line marked the start of a job of the application.";
+    meaning[SETTING_ENDS] = "A matching line marked the end of a job.";
     meaning[SETTING_MAX_LOST_JOBS] = "The test fails if more jobs than this never end.";
     meaning[SETTING_MAX_DUPLICATE_JOBS] = "The test fails if more jobs than this end twice.";
-    meaning[SETTING_JOB_TIMEOUT] = "Jobs that were open so long after the recovery were lost.";
+    meaning[SETTING_JOB_TIMEOUT] =
+        "Jobs that were still open this long after the recovery counted as lost.";
     meaning[SETTING_REQUEST] = "The application was served whenever this command succeeded.";
     meaning[SETTING_IDLE] = "A longer time without being served was an outage of the application.";
 
     meaning[SETTING_TIMEOUTS] =
         setup_has_server_config(setup)
-            ? "This holds only for those that the configuration does not set."
+            ? "This applies only to timeouts that the configuration does not set."
         : text_equal(setup->timeouts, "short")
             ? "Long timeouts were shortened where possible, to make the test quick. With the "
               "default ones, the times and the losses can be much larger."
@@ -143,14 +144,14 @@ static void explain_settings(const struct system_setup *setup, const char *meani
 static void set_work_phrases(const struct system_setup *setup, struct report_phrases *phrases) {
     const char **meaning = phrases->setting;
     meaning[SETTING_WORKS] = "A node worked as the leader while it printed such lines.";
-    meaning[SETTING_BEGINS] = "With such a line, a node began to work as the leader.";
-    meaning[SETTING_ENDS] = "With such a line, a node ended its work.";
-    meaning[SETTING_IDLE] = "A node without a line of work for this long had stopped working.";
+    meaning[SETTING_BEGINS] = "A matching line marked the start of a node's work as the leader.";
+    meaning[SETTING_ENDS] = "A matching line marked the end of a node's work.";
+    meaning[SETTING_IDLE] = "A node that printed no work line for this long counted as stopped.";
     meaning[SETTING_EVERY] = "The period in which the leader was to run one job.";
-    meaning[SETTING_OVERLAP] = "The test fails if two nodes work at once for longer than this, in "
-                               "all, from one fault to the next.";
+    meaning[SETTING_OVERLAP] = "The test fails if two nodes work at the same time for longer than "
+                               "this in total between two faults.";
     phrases->check[PROPERTY_SINGLE_LEADER] =
-        "two nodes do not work at once for longer than --overlap";
+        "two nodes do not work at the same time for longer than --overlap";
 
     if (setup->has_roles_by_work)
         phrases->precision = ROLES_BY_WORK_NOTE;
@@ -224,11 +225,11 @@ static void add_clients(struct document *document, const struct summary *summary
                      toupper((unsigned char)clients.data[0]), clients.data + 1);
 
     summary_describe_stale(summary, &stale);
-    document_add_with_tone(
-        document, BLOCK_PARAGRAPH, client_summary(summary)->stale_reads > 0 ? TONE_BAD : TONE_PLAIN,
-        "%c%s. A read is stale if it lacks a write that was acknowledged before it "
-        "began, and that was not lost.",
-        toupper((unsigned char)stale.data[0]), stale.data + 1);
+    document_add_with_tone(document, BLOCK_PARAGRAPH,
+                           client_summary(summary)->stale_reads > 0 ? TONE_BAD : TONE_PLAIN,
+                           "%c%s. A read is stale if it misses a write that was acknowledged "
+                           "before it began, and that was not lost.",
+                           toupper((unsigned char)stale.data[0]), stale.data + 1);
 }
 
 /* Returns true if the failover exceeds the downtime by no more than the polling interval. */
@@ -305,7 +306,7 @@ static void describe_result(const struct finished_run *run, struct text *notes,
         if (!set_has(writes->read_separately, node))
             continue;
 
-        text_add(notes, "read on its own, ");
+        text_add(notes, "read separately, ");
         writes_describe_missing(node, &writes->node[node].missing, notes);
         text_add_char(notes, '\n');
     }
@@ -345,11 +346,11 @@ static void explain(const struct finished_run *run, struct text *out) {
 static const char *advice_for_overlap(const struct work_overlap *overlap) {
     static const char *const of_kind[] = {
         [OVERLAP_OF_LOCK] = "",
-        [OVERLAP_FROM_START] = "see that the nodes find each other ($PEERS, --names), and that "
-                               "only the leader prints such lines",
-        [OVERLAP_NEW_IN_MINORITY] = "let a node work only while it hears a majority",
-        [OVERLAP_OLD_IN_MINORITY] = "let a node work only while it hears a majority answer it, and "
-                                    "stop before the others elect a new leader",
+        [OVERLAP_FROM_START] = "make sure that the nodes find each other ($PEERS, --names), and "
+                               "that only the leader prints such lines",
+        [OVERLAP_NEW_IN_MINORITY] = "let a node work only while it is in contact with a majority",
+        [OVERLAP_OLD_IN_MINORITY] = "let a node work only while a majority replies to it, and stop "
+                                    "before the others elect a new leader",
         [OVERLAP_TWO_MAJORITIES] =
             "let a leader need the votes of a majority, and each node vote for only one at a time",
         [OVERLAP_LINKED] = "",
@@ -358,7 +359,7 @@ static const char *advice_for_overlap(const struct work_overlap *overlap) {
     if (!overlap->after_pause)
         return of_kind[overlap->kind];
     return overlap->length_us > 0 ? "let a leader check by the clock, before each piece of work, "
-                                    "when a majority last answered it"
+                                    "when a majority last replied to it"
                                   : "";
 }
 

@@ -76,7 +76,7 @@ static void explain_fencing(const struct condition_query *query,
     const uint8_t first = set_first(fenced);
 
     if (set_is_empty(data->fence_targets))
-        text_add(out, "its words stand for no node");
+        text_add(out, "its selector matches no node");
     else if (system_condition_is(query->condition, SYSTEM_CONDITION_NEVER_FENCED) &&
              first != NODE_NONE)
         text_addf(out, "%s has fenced %s",
@@ -152,7 +152,7 @@ static void explain_search(const struct condition_query *query, const struct con
     const uint64_t number = system_watch(watch)->search_number;
 
     if (number == 0)
-        text_add(out, "its words stand for no node");
+        text_add(out, "its selector matches no node");
     else if (search->number > number)
         text_add(out, "another search has ended this one");
     else if (search->number < number)
@@ -281,17 +281,17 @@ static const struct condition_evaluator streak_evaluator = { .poll = poll_streak
 /* ---- the table ---- */
 
 #define STREAKS_HAVE_NO_FOR "it must hold for a few seconds in any case, and has no `for`"
-#define NO_FENCING "only a real system whose file has `# fencing: yes` can fence a node"
+#define NO_FENCING "only a real system whose adapter has `# fencing: yes` can fence a node"
 #define NO_APP "only a real system with --app has an application"
 #define NO_JOBS "only a service with a group `job` or with --every has jobs"
-#define NO_ACTIONS "only a real system whose file has `# actions:` runs any"
+#define NO_ACTIONS "only a real system whose adapter has `# actions:` can run actions"
 #define LOGS_HAVE_NO_FOR "logs have no `for`: `log` waits `within` a time, and `no log` looks back"
 
 const struct condition_info system_conditions[] = {
     [SYSTEM_CONDITION_WRITES] = {
         .keyword = "writes",
         .syntax = "writes [WHO]",
-        .help = "a real system acknowledges a new write (of each client beside WHO)",
+        .help = "a real system acknowledges a new write (of each client on WHO)",
         .arguments = ARGUMENTS_NODES,
         .flags = NEEDS_LEADER,
         .evaluator = &writes_evaluator,
@@ -310,7 +310,7 @@ const struct condition_info system_conditions[] = {
     [SYSTEM_CONDITION_NEVER_FENCED] = {
         .keyword = "never fenced",
         .syntax = "never fenced [WHO]",
-        .help = "no node (of WHO) is fenced until the run ends, or `for D`; the lines below go on",
+        .help = "no node (of WHO) is fenced until the run ends, or `for D`; the scenario continues",
         .arguments = ARGUMENTS_NODES,
         .flags = EXPECT_ONLY | HAS_CUSTOM_EXPLANATION | IS_INVARIANT,
         .evaluator = &fencing_evaluator,
@@ -319,7 +319,7 @@ const struct condition_info system_conditions[] = {
     [SYSTEM_CONDITION_NO_WRITES] = {
         .keyword = "no writes",
         .syntax = "no writes [WHO] for D",
-        .help = "a real system acknowledges no new write (of any client beside WHO) for D",
+        .help = "a real system acknowledges no new write (of any client on WHO) for D",
         .arguments = ARGUMENTS_NODES,
         .flags = EXPECT_ONLY | NEEDS_FOR,
         .evaluator = &writes_evaluator,
@@ -337,7 +337,7 @@ const struct condition_info system_conditions[] = {
     [SYSTEM_CONDITION_NO_LOG] = {
         .keyword = "no log",
         .syntax = "no log [WHO] \"TEXT\"",
-        .help = "none has, since the start",
+        .help = "no node (of WHO) has logged TEXT since the start",
         .arguments = ARGUMENTS_TEXT,
         .flags = EXPECT_ONLY | HAS_CUSTOM_EXPLANATION | WAITS_AFTER_EXIT | CHECKS_HISTORY,
         .evaluator = &log_evaluator,
@@ -346,7 +346,7 @@ const struct condition_info system_conditions[] = {
     [SYSTEM_CONDITION_NO_NEW_LOG] = {
         .keyword = "no new log",
         .syntax = "no new log [WHO] \"TEXT\"",
-        .help = "none has, since the last command",
+        .help = "no node (of WHO) has logged TEXT since the last command",
         .arguments = ARGUMENTS_TEXT,
         .flags = EXPECT_ONLY | HAS_CUSTOM_EXPLANATION | WAITS_AFTER_EXIT | CHECKS_HISTORY,
         .evaluator = &log_evaluator,
@@ -364,7 +364,7 @@ const struct condition_info system_conditions[] = {
     [SYSTEM_CONDITION_ACTION_FAILS] = {
         .keyword = "action fails",
         .syntax = "action fails",
-        .help = "it fails on each, or does not end in time",
+        .help = "the last action fails or times out on each of its nodes",
         .arguments = ARGUMENTS_NOTHING,
         .flags = EXPECT_ONLY | HAS_CUSTOM_EXPLANATION | CHECKS_HISTORY,
         .evaluator = &action_evaluator,
@@ -382,8 +382,7 @@ const struct condition_info system_conditions[] = {
     [SYSTEM_CONDITION_NO_STALE_READS] = {
         .keyword = "no stale reads",
         .syntax = "no stale reads",
-        .help = "no read of these clients has lacked a write that was acknowledged before, and is "
-                "kept",
+        .help = "no read has missed a durable write that was acknowledged before it",
         .arguments = ARGUMENTS_NOTHING,
         .flags = EXPECT_ONLY | CHECKS_HISTORY,
         .evaluator = &stale_reads_evaluator,
@@ -391,8 +390,7 @@ const struct condition_info system_conditions[] = {
     [SYSTEM_CONDITION_APP_SETTLED] = {
         .keyword = "app settled",
         .syntax = "app settled",
-        .help = "the application has recovered from the last fault, or its time is up, or the "
-                "cluster does not serve either",
+        .help = "the application has recovered from the last fault, or its deadline has passed, or the cluster does not serve either",
         .arguments = ARGUMENTS_NOTHING,
         .evaluator = &app_evaluator,
         .lag_us = 2 * WRITES_LAG_US,
@@ -401,10 +399,10 @@ const struct condition_info system_conditions[] = {
     [SYSTEM_CONDITION_JOB] = {
         .keyword = "job",
         .syntax = "job",
-        .help = "a copy of a scheduled service begins a job, and so is `leader`",
+        .help = "an instance of a scheduled service begins a job, and so is `leader`",
         .arguments = ARGUMENTS_NOTHING,
         .evaluator = &job_evaluator,
-        .for_error = "a job begins at one moment, so it has no `for`",
+        .for_error = "the start of a job is an instant, so it has no `for`",
         .unsupported_message = NO_JOBS,
     },
     [SYSTEM_CONDITION_SERVED] = {
@@ -419,8 +417,7 @@ const struct condition_info system_conditions[] = {
     [SYSTEM_CONDITION_STEADY] = {
         .keyword = "steady",
         .syntax = "steady",
-        .help = "likewise, while all nodes run and have their roles, and the application has "
-                "recovered; `ready` compares their data",
+        .help = "like `served`, while all nodes run and have their roles, and the application has recovered; `ready` compares their data",
         .arguments = ARGUMENTS_NOTHING,
         .flags = NEEDS_LEADER,
         .evaluator = &streak_evaluator,

@@ -32,7 +32,7 @@
 
 #define FOR_SYSTEMS "this is for real systems (ringleader help systems)"
 #define NO_NODE_PROTOCOL                                                                           \
-    "a real system does not talk to ringleader; try `shutdown`, or `ringleader exec`"
+    "a real system does not use the node protocol; try `shutdown`, or `ringleader exec`"
 #define CANNOT_HOLD                                                                                \
     "the packets of a real system cannot be held; after a `cut`, TCP sends them again"
 
@@ -52,7 +52,7 @@ static bool check_action(const struct system_setup *setup, const char *action,
 
     struct text available = text_local(STATEMENT_MESSAGE_BYTES);
     text_add(&available,
-             offered.count > 0 ? "its file offers " : "it needs a file with `# actions:`");
+             offered.count > 0 ? "its adapter offers " : "it needs an adapter with `# actions:`");
     for (int i = 0; i < offered.count; i++) {
         names[i] = offered.name[i];
         text_add_separator(&available, i, offered.count, " and ");
@@ -85,12 +85,12 @@ static bool check_component(const struct system_setup *setup, const struct comma
         return true;
 
     if (command_component(command) == COMPONENT_MANAGER)
-        return statement_fail(error, 1,
-                              "%s has no manager beside its server: that needs a file with "
-                              "`# manager:`; try `%s`",
-                              system, alternative);
+        return statement_fail(
+            error, 1,
+            "%s has no separate manager: that needs an adapter with `# manager:`; try `%s`", system,
+            alternative);
 
-    return statement_fail(error, 1, "the file of %s names no server with `# server:`; try `%s`",
+    return statement_fail(error, 1, "the adapter of %s names no server with `# server:`; try `%s`",
                           system, alternative);
 }
 
@@ -113,10 +113,10 @@ static bool check_target(const struct statement *self, const struct system_setup
                               action);
 
     return is_required || action_is_listed(setup->optional_target, action) ||
-           statement_fail(
-               error, 1,
-               "`%s` of %s takes no target: its file does not list it under `# optional-target:`",
-               action, setup->title);
+           statement_fail(error, 1,
+                          "`%s` of %s takes no target: its adapter does not list it under `# "
+                          "optional-target:`",
+                          action, setup->title);
 }
 
 PRIVATE_DATA_FITS(struct action_names, struct completions);
@@ -157,7 +157,7 @@ static const char *unsupported_reason(const struct statement *statement,
         return "a full disk needs a 64-bit machine";
     if (command_changes_rules(command) && system_command(command)->filter.with_external &&
         !setup->has_external_client)
-        return "this run has no outside client (ringleader help faults)";
+        return "this run has no external client (ringleader help faults)";
     if (command_is_deferred(command))
         return NO_NODE_PROTOCOL;
 
@@ -170,7 +170,7 @@ static bool system_supports(const struct statement *statement, const struct trac
     const struct system_setup *setup = system_setup(run);
 
     if (needs_clients(statement) && !setup->has_clients)
-        return statement_fail(error, 1, "nobody writes: give --client COMMAND");
+        return statement_fail(error, 1, "no client writes: give --client COMMAND");
     if (command_targets_component(command))
         return check_component(setup, command, error);
     if (command_action(command) != NULL)
@@ -203,8 +203,8 @@ static bool service_supports(const struct statement *statement, const struct tra
 
     if (needs_adapter && may_select_instance(statement, run))
         return statement_fail(error, 1,
-                              "a copy of a service has no actions, manager or server; name a node "
-                              "of its store (%s), or `store leader`",
+                              "an instance of a service has no actions, manager or server; name a "
+                              "node of its store (%s), or `store leader`",
                               short_names(header_store(run)).data);
     if (store_nodes == 1 && needs_replicas(command))
         return statement_fail(
@@ -237,16 +237,16 @@ static const char *unmet_reason(enum requirement requirement, const struct trace
         bool applies;
         const char *reason;
     } obstacles[] = {
-        { REQUIRES_NODE_PROTOCOL, true, "real servers do not speak it, and have their own timing" },
+        { REQUIRES_NODE_PROTOCOL, true, "real servers do not use it, and have their own timing" },
         { REQUIRES_ONE_LEADER, programs_have_many_leaders(&run->programs),
-          "several members of this system lead at once" },
+          "several members of this system lead at the same time" },
         { REQUIRES_QUORUM, !is_service && setup->quorum == SYSTEM_QUORUM_NONE,
           "this system gives each side of a partition a leader" },
         { REQUIRES_EQUAL_VOTERS, is_service || !has_equal_voters(run),
           "not every node of this cluster can both vote and lead" },
         { REQUIRES_NO_PREEMPTION, !is_service && setup->preempts,
           "this system's preferred node takes the leadership back" },
-        { REQUIRES_NO_PREEMPTION, header_is_scheduled(run), "any copy may run the next job" },
+        { REQUIRES_NO_PREEMPTION, header_is_scheduled(run), "any instance may run the next job" },
         { REQUIRES_CRASH_RECOVERY, !is_service && needs_operator(setup, "kill"),
           "this system needs an operator to bring a stopped leader back" },
         { REQUIRES_PARTITION_RECOVERY, !is_service && needs_operator(setup, "partition"),
@@ -319,8 +319,8 @@ const struct subject_scenario system_scenario = {
         [FEATURE_STORE] = { .is_supported = true },
         [FEATURE_SHUTDOWN] = { true, FOR_SYSTEMS },
         [FEATURE_VOLUME] = { true, FOR_SYSTEMS },
-        [FEATURE_IFDOWN] = { true, "`ifdown` is for real systems; `unplug` alone suits all nodes" },
-        [FEATURE_SUCCESSOR] = { true, "only a real system can be told a successor" },
+        [FEATURE_IFDOWN] = { true, "`ifdown` is for real systems; plain `unplug` works for all nodes" },
+        [FEATURE_SUCCESSOR] = { true, "only a real system accepts a named successor" },
         [FEATURE_KINDS] = { true, KINDS_NEED_SYSTEM },
         [FEATURE_TELL] = { .unsupported_message = NO_NODE_PROTOCOL },
         [FEATURE_BEFORE_WRITE] = { .unsupported_message = NO_NODE_PROTOCOL },

@@ -150,11 +150,11 @@ const char *steady_unserved_text(const struct state *state) {
     if (state_store_is_unavailable(state))
         return "the store did not serve";
     if (state_is_measured_by_work(state))
-        return system->has_store ? "no reachable copy kept working"
+        return system->has_store ? "no reachable instance kept working"
                                  : "no reachable node kept working";
     if (!system->has_clients)
         return "no reachable node led";
-    return system->writes.has_external_client ? "the outside client was not served"
+    return system->writes.has_external_client ? "the external client was not served"
                                               : "no client was served";
 }
 
@@ -172,7 +172,7 @@ static const char *worker_problem(const struct state *state, uint8_t node, int64
     if (set_has(work_split_at(work, now_us), node))
         return "is not the only one that works";
     return work->instance[node].store_wait_since_us != TIME_NEVER
-               ? "waits for an answer from the store"
+               ? "waits for a reply from the store"
                : NULL;
 }
 

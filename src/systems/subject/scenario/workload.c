@@ -268,7 +268,7 @@ static void explain_stale_reads(const struct condition_query *query,
     if (!is_read_back(query, watch)) {
         explain_read(query, watch, out);
     } else if (stale->lookups == 0) {
-        text_add(out, "; no `lookup` was answered");
+        text_add(out, "; no `lookup` got a reply");
     } else {
         text_add(out, "; ");
         stale_describe(stale->count, &stale->longest, out);

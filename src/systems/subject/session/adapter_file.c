@@ -93,9 +93,10 @@ void adapter_file_warn_misspelled_keys(const struct adapter_file *file) {
 
     const struct metadata_value user = adapter_file_value(file, "user");
     if (user.data[0] != '\0' && !text_starts_with(user.data, "root"))
-        print(stderr,
-              "ringleader: warning: `# user: %s` is only a comment; the one choice is `root`\n",
-              user.data);
+        print(
+            stderr,
+            "ringleader: warning: `# user: %s` is only a comment; the only valid value is `root`\n",
+            user.data);
 }
 
 void adapter_file_from_builtin(const struct builtin *builtin, const char *command,
@@ -337,7 +338,7 @@ static enum err run_verb(const struct adapter_file *file, const char *verb,
 
     struct process process = { .in = -1, .out = -1, .variables = variables };
     struct wait_handle waiting =
-        waiting_begin(text_temp("the system's file to answer `%s`", verb), VERB_TIMEOUT_NS / 1000);
+        waiting_begin(text_temp("the adapter's reply to `%s`", verb), VERB_TIMEOUT_NS / 1000);
     err = process_start(&process, &programs_launcher, command.data, info);
     if (err == ERR_NONE)
         err = await_verb(&process, command.data, out, info);
@@ -407,7 +408,7 @@ static enum err register_secrets(const struct adapter_file *file, struct err_inf
             return ERR_NONE;
         if (!redact_register(secret.data))
             return err_describe(info, ERR_USAGE,
-                                "--config: the passwords and keys are too many to be hidden");
+                                "--config: there are too many passwords and keys to redact");
     }
 }
 

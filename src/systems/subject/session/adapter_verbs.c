@@ -69,7 +69,8 @@ static enum err read_action_subset(const struct adapter_file *file, const char *
     const struct action_names names = action_names(list);
     for (int i = 0; err == ERR_NONE && i < names.count; i++) {
         if (!action_is_listed(actions, names.name[i]))
-            return reject(file, key, text_temp("`# actions:` lacks `%s`", names.name[i]), info);
+            return reject(file, key, text_temp("`# actions:` does not list `%s`", names.name[i]),
+                          info);
     }
 
     return err;
@@ -85,7 +86,7 @@ static enum err read_targets(const struct adapter_file *file, struct programs *p
                                  info);
     if (err == ERR_NONE && action_is_listed(setup->required_target, VERB_RESIGN))
         return reject(file, "required-target",
-                      "`survey` and the dashboard call `resign` without one", info);
+                      "`survey` and the dashboard call `resign` without a target", info);
     return err;
 }
 

@@ -64,7 +64,7 @@ static enum err check_supported(const struct adapter_file *file, const bool supp
 
     for (enum kind kind = KIND_WITNESS; kind < KIND_COUNT; kind++) {
         if (!set_is_empty(kinds->declared[kind]) && !supported[kind])
-            return err_describe(info, ERR_USAGE, "kinds: the file of %s cannot run a%s %s: %s%s",
+            return err_describe(info, ERR_USAGE, "kinds: the adapter of %s cannot run a%s %s: %s%s",
                                 adapter_file_value(file, "system").data,
                                 kind == KIND_ARBITER ? "n" : "", kind_names[kind],
                                 known.length > 0 ? "its line `# kinds:` has only "
@@ -301,7 +301,7 @@ static enum err assign_proxy_files(const struct adapter_file *file, struct setti
                           members = members_of(kinds, settings->nodes);
     if (!set_is_empty(set_minus(named, proxies)))
         return err_describe(info, ERR_USAGE,
-                            "--config: a haproxy.cfg is for a proxy, and %s is none",
+                            "--config: a haproxy.cfg is for a proxy, and %s is not a proxy",
                             node_name(set_first(set_minus(named, proxies))));
 
     struct node_set without_file = proxies;

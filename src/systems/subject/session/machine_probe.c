@@ -41,8 +41,7 @@ static const struct {
     [PROBE_DISK] = {
         .script = UNTIL_IT_FAILS("dd if=/dev/null of=\"$NODE_DIR/probe\" conv=fsync"),
         .disk_us = DISK_FAILS,
-        .error_message = "a node's disk can have no fault on this machine: that needs seccomp of "
-                   "Linux 5.7 or later",
+        .error_message = "disk faults are not supported on this machine: they need seccomp of Linux 5.7 or later",
     },
     [PROBE_FULL_DISK] = {
         /* With the host's /proc, a write may fail by chance: /proc/PID is another process. */
@@ -53,8 +52,7 @@ static const struct {
     },
     [PROBE_PROCESSES] = {
         .script = REQUIRE_OWN_PROC,
-        .error_message = "the processes of a node cannot be told apart on this machine: that needs "
-                   "a /proc of the node's own, which a container may refuse",
+        .error_message = "the processes of a node cannot be distinguished on this machine: that needs a /proc of the node's own, which a container may forbid",
     },
 };
 

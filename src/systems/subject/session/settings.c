@@ -111,13 +111,12 @@ static const struct setting_info rows[] = {
                      VALUE_COMMAND, SETUP_MEMBER(state), .is_option = true,
                      .heading = HEADING_SYSTEM },
     [ROW(CLIENT)] = { "client", "COMMAND",
-                      "a command that writes to a real system and reads back, run beside each "
-                      "node; or none",
+                      "a command that writes to a real system and reads back, run on each node; or "
+                      "none",
                       VALUE_COMMAND, SETUP_MEMBER(client), .is_option = true,
                       .heading = HEADING_SYSTEM },
     [ROW(EXTERNAL_CLIENT)] = { "outside-client", "yes|no",
-                               "run the client on a machine that is no member, too, and give its "
-                               "downtime",
+                               "also run the client outside the cluster, and report its downtime",
                                VALUE_CHOICE, SETUP_MEMBER(external_client),
                                .heading = HEADING_SYSTEM, .choices = yes_or_no },
     [ROW(LOOKUP)] = { "lookup", "yes|no",
@@ -168,7 +167,7 @@ static const struct setting_info rows[] = {
                      .unsupported_message =
                          "a store is chosen on the command line: ringleader ... --store STORE" },
     [ROW(STORE_NODES)] = { "store-nodes", "N",
-                           "number of the store's nodes; -n counts the copies of the service",
+                           "number of the store's nodes; -n counts the instances of the service",
                            VALUE_OTHER, SETUP_MEMBER(store_nodes), .is_option = true,
                            .heading = HEADING_SERVICE, .read = read_store_nodes,
                            .print = print_store_nodes },
@@ -178,14 +177,15 @@ static const struct setting_info rows[] = {
                      VALUE_PATTERN, SETUP_MEMBER(works), .is_option = true,
                      .heading = HEADING_SERVICE, .unsupported_message = PATTERN_IN_FILE },
     [ROW(BEGINS)] = { "begins", "REGEX",
-                      "instead of --works: a line with which a long or silent job begins",
+                      "instead of --works: a line that marks the start of a long or silent job",
                       VALUE_PATTERN, SETUP_MEMBER(begins), .is_option = true,
                       .heading = HEADING_SERVICE, .unsupported_message = PATTERN_IN_FILE },
     [ROW(ENDS)] = { "ends", "REGEX",
-                    "a line with which that job ends, or which says that the lock is lost",
-                    VALUE_PATTERN, SETUP_MEMBER(ends), .is_option = true,
-                    .heading = HEADING_SERVICE, .unsupported_message = PATTERN_IN_FILE },
-    [ROW(IDLE)] = { "idle", "DUR", "a copy or application without work for this long has stopped",
+                    "a line that marks the end of that job, or the loss of the lock", VALUE_PATTERN,
+                    SETUP_MEMBER(ends), .is_option = true, .heading = HEADING_SERVICE,
+                    .unsupported_message = PATTERN_IN_FILE },
+    [ROW(IDLE)] = { "idle", "DUR",
+                    "an instance or application without work for this long has stopped",
                     VALUE_TIMER, SETUP_MEMBER(idle_us), .heading = HEADING_SERVICE },
     [ROW(CONFIG)] = { "config", "FILE", "a configuration file, or B:FILE for one node (repeatable)",
                       VALUE_PATHS, SETUP_MEMBER(config_paths), .is_option = true,
@@ -238,14 +238,13 @@ static void add_default(enum setting setting, bool is_replaced, struct text *out
             text_addf(out, "; for a real system %s", engine_name(ENGINE_THREADS));
         break;
     case SETTING_OVERLAP:
-        text_addf(
-            out,
-            "; for a real system as its file says, or else %s if it has no client; two copies "
-            "of a service may work at once for %s, and 0 fails on any",
-            short_duration(SYSTEM_OVERLAP_US).data, short_duration(WORK_OVERLAP_US).data);
+        text_addf(out,
+                  "; for a real system as its adapter says, or else %s if it has no client; two "
+                  "instances of a service may overlap for %s, and 0 fails on any overlap",
+                  short_duration(SYSTEM_OVERLAP_US).data, short_duration(WORK_OVERLAP_US).data);
         break;
     case SETTING_FAILOVER:
-        text_addf(out, ": as its file says, or else %s; for a service --lease and twice --every",
+        text_addf(out, ": as its adapter says, or else %s; for a service --lease and twice --every",
                   short_duration(SYSTEM_FAILOVER_US).data);
         break;
     case SETTING_LEASE:
@@ -255,7 +254,7 @@ static void add_default(enum setting setting, bool is_replaced, struct text *out
         text_add(out, ": one server, or as many as a system needs");
         break;
     case SETTING_IDLE:
-        text_add(out, ": learnt from the gaps between its first lines");
+        text_add(out, ": learned from the gaps between its first lines");
         break;
     case SETTING_WAIT_TIMEOUT:
         add_wait_timeout_default(out);

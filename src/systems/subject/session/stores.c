@@ -31,7 +31,7 @@ enum { COMMON_STORES = COUNT_OF(stores_common) - 1 };
 static void add_common_stores(struct text *out) {
     for (size_t i = 0; i < COMMON_STORES; i++)
         text_addf(out, "%s, ", stores_common[i]);
-    text_add(out, "any of `ringleader list systems`, or a system's file. For a program that elects "
+    text_add(out, "any of `ringleader list systems`, or an adapter file. For a program that elects "
                   "over its own sockets, leave --store out");
 }
 
@@ -64,7 +64,7 @@ enum err stores_find(const char *command, struct adapter_file *out, struct err_i
     if (strstr(word.data, "://") != NULL)
         text_add(&text, "--store takes no address, since ringleader starts a store of its own");
     else if (strchr(word.data, '/') != NULL)
-        text_addf(&text, "--store: %s is no file with a line `# system:`", word.data);
+        text_addf(&text, "--store: %s is not a file with a line `# system:`", word.data);
     else
         text_addf(&text, "--store: unknown store `%s`", word.data);
 
@@ -141,7 +141,7 @@ enum err stores_check_patterns(struct system_setup *setup, struct err_info *info
     if (has_begins && setup->ends[0] == '\0')
         return err_describe(
             info, ERR_USAGE,
-            "--begins needs --ends, the line with which a node stops working or leading");
+            "--begins needs --ends, the line that a node prints when it stops working or leading");
 
     return patterns_check(setup, info);
 }
@@ -151,7 +151,7 @@ enum err stores_check_options(struct settings *settings, struct err_info *info) 
 
     if (programs_setup(programs)->store[0] == '\0') {
         struct text text = text_init(info->text, sizeof info->text);
-        text_add(&text, "say where the service takes its lock, with --store: ");
+        text_add(&text, "specify where the service takes its lock, with --store: ");
         add_common_stores(&text);
         return ERR_USAGE;
     }
@@ -189,7 +189,7 @@ enum err stores_add_nodes(const struct adapter_file *file, struct settings *sett
         return err;
     if (settings->nodes + setup->store_nodes > NODES_MAX)
         return err_describe(info, ERR_USAGE,
-                            "%u copies and the store's %u node%s are more than %d nodes: -n %d",
+                            "%u instances and the store's %u node%s are more than %d nodes: -n %d",
                             settings->nodes, setup->store_nodes, plural(setup->store_nodes),
                             NODES_MAX, NODES_MAX - setup->store_nodes);
 

@@ -133,7 +133,7 @@ static bool ignores_client_verbs(const struct adapter_file *file, const struct s
     const struct trace_header header = header_of(settings);
 
     struct wait_handle waiting =
-        waiting_begin("the system's file to show whether it has a client", PROBE_TIMEOUT_NS / 1000);
+        waiting_begin("the adapter to show whether it has a client", PROBE_TIMEOUT_NS / 1000);
     const struct probe_options options = { .node = set_first(header_system_nodes(&header)),
                                            .timeout_ns = PROBE_TIMEOUT_NS };
     const bool ignores =
@@ -212,7 +212,7 @@ static enum err choose_clients(const struct adapter_file *file, struct settings 
     setup->has_clients = has_client(file, settings);
     if (setup->max_lost.is_specified && !setup->has_clients)
         return err_describe(info, ERR_USAGE,
-                            "--max-lost needs a %s with a client, and nobody writes in this run",
+                            "--max-lost needs a %s with a client, and this run has none",
                             programs_are_service(&settings->programs) ? "store" : "system");
 
     enum err err = identify_client(file, setup, info);
@@ -264,7 +264,7 @@ static enum err choose_app(struct settings *settings, struct err_info *info) {
 
     if (setup->begins[0] != '\0' && !has_lines)
         return err_describe(info, ERR_USAGE,
-                            "--begins needs --ends, for the line with which a job is done");
+                            "--begins needs --ends, for the line that marks a finished job");
     if (!has_request && !has_lines)
         return err_describe(info, ERR_USAGE,
                             "--app needs --works REGEX, for a line that it prints whenever it was "
@@ -295,7 +295,7 @@ static enum err choose_work(struct settings *settings, struct err_info *info) {
             "a pattern needs the command of your program, after --: ringleader ... -- ./server");
     if (adapter_file_find(settings->programs.command, &file))
         return err_describe(info, ERR_USAGE,
-                            "this system's file tells who leads, so a pattern is for your "
+                            "this system's adapter reports the leader, so a pattern is for your "
                             "application: give --app COMMAND (ringleader help applications)");
 
     setup->has_roles_by_work = setup->state[0] == '\0';

@@ -473,7 +473,7 @@ struct short_text app_source_name(uint8_t processes, uint8_t source) {
 static void describe_status(const struct event *event, struct text *out) {
     const struct system_event *payload = system_event(event);
     const char *error = app_status(event)->error;
-    text_add(out, "your application is watched");
+    text_add(out, "your application is monitored");
     if (!set_is_empty(app_status(event)->connections.blocked))
         text_addf(out, "; it waits on %s",
                   short_names(app_status(event)->connections.blocked).data);

@@ -9,7 +9,7 @@
 #include "systems/subject/trace/packet_filter.h"
 
 bool command_read_action(struct reader *in, char out[ACTION_NAME_BYTES]) {
-    return reader_identifier(in, "the name of an action, in small letters", out, ACTION_NAME_BYTES);
+    return reader_identifier(in, "the name of an action, in lowercase", out, ACTION_NAME_BYTES);
 }
 
 static bool read_call(struct reader *in, struct command *out, struct unresolved *unresolved) {
@@ -80,7 +80,7 @@ const struct command_info system_commands[] = {
     [SYSTEM_COMMAND_CRASH_SERVER] = {
         .word = "crash-server",
         .syntax = "crash-server WHO...",
-        .help = "likewise only the database; its manager lives on",
+        .help = "only the database gets SIGKILL; its manager keeps running",
         .shape = SHAPE_NODES,
         .traits = NEEDS_LIVE_NODE,
     },
@@ -108,14 +108,14 @@ const struct command_info system_commands[] = {
     [SYSTEM_COMMAND_STOP_SERVER] = {
         .word = "stop-server",
         .syntax = "stop-server WHO...",
-        .help = "likewise of only its database",
+        .help = "graceful shutdown of only its database, until `revive`",
         .shape = SHAPE_NODES,
         .traits = NEEDS_LIVE_NODE,
     },
     [SYSTEM_COMMAND_CALL] = {
         .word = "call",
         .syntax = "call ACTION WHO... [to WHO]",
-        .help = "runs an action of a real system's file inside the node, and waits for its end",
+        .help = "runs an action of a real system's adapter inside the node, and waits for its end",
         .shape = SHAPE_CUSTOM,
         .traits = HAS_TARGET | NEEDS_LIVE_NODE,
         .read = read_call,
@@ -136,7 +136,7 @@ const struct command_info system_commands[] = {
     [SYSTEM_COMMAND_UNBLOCK] = {
         .word = "unblock",
         .syntax = "unblock WHO... [...]",
-        .help = "ends the `block` that has the same words",
+        .help = "removes the `block` that has the same arguments",
         .shape = SHAPE_CUSTOM,
         .traits = ENDS_FAULT | HAS_PEERS,
         .read = read_rule,
@@ -161,7 +161,7 @@ const struct command_info system_commands[] = {
     [SYSTEM_COMMAND_SEARCH_LOG] = {
         .word = "search-log",
         .syntax = "search-log WHO... \"TEXT\" [so-far|lately]",
-        .help = "what `expect log` does: the trace gets the first line that has TEXT",
+        .help = "used by `expect log`: the trace gets the first line that has TEXT",
         .shape = SHAPE_CUSTOM,
         .traits = IS_PASSIVE | IS_UNLISTED,
         .read = read_search,
@@ -170,14 +170,14 @@ const struct command_info system_commands[] = {
     [SYSTEM_COMMAND_COMPARE] = {
         .word = "compare",
         .syntax = "compare",
-        .help = "what `expect ready` does: each member's data is compared with the leader's",
+        .help = "used by `expect ready`: each member's data is compared with the leader's",
         .shape = SHAPE_PLAIN,
         .traits = IS_PASSIVE | IS_UNLISTED | IS_IMPLICIT,
     },
     [SYSTEM_COMMAND_CHECK_MEMBERS] = {
         .word = "check-members",
         .syntax = "check-members WHO...",
-        .help = "what ends a run: those that are up and connected must become healthy",
+        .help = "ends a run: members that are up and connected must become healthy",
         .shape = SHAPE_NODES,
         .traits = IS_PASSIVE | IS_UNLISTED | IS_IMPLICIT,
     },

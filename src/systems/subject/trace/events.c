@@ -43,7 +43,7 @@ static void describe_client_exit(const struct event *event, struct text *out) {
 }
 
 static void describe_client_silent(const struct event *event, struct text *out) {
-    text_addf(out, "%s has been waiting with one write for %s",
+    text_addf(out, "%s has been waiting on one write for %s",
               client_name(client_of_node(event->node)).data, short_seconds(CLIENT_SILENT_US).data);
 }
 
@@ -153,7 +153,7 @@ const struct event_info system_events[] = {
     },
     [SYSTEM_EVENT_STALE] = {
         .name = "stale",
-        .help = "reads lacked a write that was acknowledged before, and is kept",
+        .help = "reads missed a durable write that was acknowledged before them",
         .fields = FIELDS(CLIENT,
                          FIELD("server", NODE_OR_NULL, payload.server, ALWAYS),
                          NUMBER("count", payload.read_count, ALWAYS),
@@ -163,7 +163,7 @@ const struct event_info system_events[] = {
     },
     [SYSTEM_EVENT_MISSING_WRITES] = {
         .name = "lacks",
-        .help = "one of several leaders was read back on its own",
+        .help = "one of several leaders was read back separately",
         .fields = FIELDS(NODE,
                          NUMBER("count", payload.write_count, ALWAYS),
                          POSITIVE_TIME("from_us", event.span_from_us, SET),
@@ -207,7 +207,7 @@ const struct event_info system_events[] = {
     },
     [SYSTEM_EVENT_CLIENT_SILENT] = {
         .name = "client_waits",
-        .help = "a client has not answered a write for 15 s",
+        .help = "a client has had no reply to a write for 15 s",
         .fields = FIELDS(CLIENT),
         .describe = describe_client_silent,
     },
@@ -220,7 +220,7 @@ const struct event_info system_events[] = {
     [SYSTEM_EVENT_IMPACT] = {
         .name = "impact",
         .traits = IS_ROUTINE,
-        .help = "what a fault has done to a node of a real system",
+        .help = "the measured effect of a fault on a node of a real system",
         .fields = FIELDS(NODE,
                          WORD("impact", payload.impact, impact_names, , ALWAYS),
                          NUMBER("count", payload.impact_count, ALWAYS)),
@@ -228,7 +228,7 @@ const struct event_info system_events[] = {
     },
     [SYSTEM_EVENT_ACTION] = {
         .name = "action",
-        .help = "an action of a real system's file began or ended",
+        .help = "an action of a real system's adapter began or ended",
         .fields = FIELDS(NODE,
                          FIELD("name", TEXT, event.custom_name, ALWAYS),
                          WORD("stage", payload.action_stage, action_stages, , ALWAYS),
@@ -238,13 +238,13 @@ const struct event_info system_events[] = {
     },
     [SYSTEM_EVENT_MANAGER] = {
         .name = "manager",
-        .help = "the manager of a real system's node was struck, or is back",
+        .help = "the manager of a real system's node went down, was paused, or is back",
         .fields = component_event,
         .describe = action_describe_event,
     },
     [SYSTEM_EVENT_SERVER] = {
         .name = "server",
-        .help = "likewise its server",
+        .help = "the server of a real system's node went down, was paused, or is back",
         .fields = component_event,
         .describe = action_describe_event,
     },
@@ -258,7 +258,7 @@ const struct event_info system_events[] = {
     },
     [SYSTEM_EVENT_SEARCHED] = {
         .name = "searched",
-        .help = "what `search-log` has found",
+        .help = "the result of `search-log`",
         .fields = FIELDS(FIELD("node", NODE_OR_NULL, event.node, ALWAYS),
                          WORD("result", payload.search_result, search_results, , ALWAYS),
                          FIELD("line", TEXT, event.custom_text, SET)),
@@ -323,7 +323,7 @@ const struct event_info system_events[] = {
     },
     [SYSTEM_EVENT_STORE_WAIT] = {
         .name = "unanswered",
-        .help = "a service's request to its store has no answer, or no longer waits",
+        .help = "a service began or stopped waiting for a reply from its store",
         .fields = FIELDS(NODE,
                          POSITIVE_TIME("from_us", event.span_from_us, ALWAYS),
                          FIELD("ended", BOOL, event.has_exited, SET)),
@@ -351,7 +351,7 @@ const struct event_info system_events[] = {
     [SYSTEM_EVENT_APP_STATUS] = {
         .name = "app_status",
         .traits = IS_ROUTINE,
-        .help = "what is seen of the application, twice a second",
+        .help = "a snapshot of the application, twice a second",
         .fields = FIELDS(POSITIVE_TIME("until_us", payload.printed_us, ALWAYS),
                          FIELD("blocked", SET, status.connections.blocked, SET),
                          NUMBER("blocked_ms", status.connections.blocked_ms, SET),

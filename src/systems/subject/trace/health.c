@@ -206,9 +206,9 @@ static void add_exit(const struct member_health *member, struct text *out) {
 
 static void add_difference(const struct member_health *member, struct text *out) {
     if (member->missing > 0)
-        text_addf(out, " lacks %s of the leader's %s write%s%s", short_count(member->missing).data,
-                  short_count(member->compared).data, plural(member->compared),
-                  member->extra > 0 ? ", and" : "");
+        text_addf(out, " is missing %s of the leader's %s write%s%s",
+                  short_count(member->missing).data, short_count(member->compared).data,
+                  plural(member->compared), member->extra > 0 ? ", and" : "");
     if (member->extra > 0)
         text_addf(out, " has %s write%s that the leader does not have",
                   short_count(member->extra).data, plural(member->extra));
@@ -218,7 +218,7 @@ static void add_comparison(const struct member_health *member, struct text *out)
     static const char *const phrases[COMPARISON_RESULT_COUNT] = {
         [COMPARISON_PENDING] = "has to be compared with the leader again",
         [COMPARISON_IN_SYNC] = "is in sync, according to the system's replication status",
-        [COMPARISON_NO_DATA] = "is not meant to hold the writes",
+        [COMPARISON_NO_DATA] = "is not expected to hold the writes",
         [COMPARISON_FAILED] = "fails the replica check",
     };
 

@@ -59,7 +59,7 @@ void job_skip_describe(const struct job_skip *self, struct text *out) {
 
     add_skipped(self, out);
     if (self->periods == 0)
-        text_addf(out, ": %s began it, and nobody finished it", node_name(self->node));
+        text_addf(out, ": %s began it, and no node finished it", node_name(self->node));
     else
         text_addf(out, " after %s had run `%s`", node_name(self->node), self->job.name);
     if (self->exemption != EXEMPTION_NONE)
@@ -97,7 +97,7 @@ static void advise_group(const struct work *work, struct text *out) {
         text_addf(out,
                   "%s give %s a group `job`, as in 'tick (?P<job>\\d+)', to check that each is "
                   "done once.",
-                  is_alternating ? "The copies take turns. If they share out jobs,"
+                  is_alternating ? "The instances take turns. If they share out jobs,"
                                  : "Jobs were not counted:",
                   work->uses_begin_end ? "--begins and --ends" : "--works");
 }
@@ -116,6 +116,6 @@ void jobs_describe_caveat(const struct jobs *self, const struct work *work, stru
         text_add(out, "To find skipped jobs, too, give --every.");
     else if (has_surplus(self, work))
         text_add(out, "There were more jobs than periods, which can hide repeated and skipped "
-                      "ones. A job must have the same name on every copy, and each schedule its "
-                      "own value of a group `lock`.");
+                      "ones. A job must have the same name on every instance, and each schedule "
+                      "its own value of a group `lock`.");
 }

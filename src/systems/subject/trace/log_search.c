@@ -23,7 +23,8 @@ void log_search_describe(const struct log_search *self, struct text *out) {
     if (self->result == SEARCH_FOUND)
         text_addf(out, "%s has logged: %s", node_name(self->node), self->line);
     else if (self->result == SEARCH_INCOMPLETE)
-        text_addf(out, "a part of %s's log is gone; --keep keeps all", node_name(self->node));
+        text_addf(out, "part of %s's log was discarded; --keep saves all of it",
+                  node_name(self->node));
     else if (self->result == SEARCH_ABSENT)
         text_add(out, "no such line has been logged");
     else

@@ -69,7 +69,7 @@ void stale_batch_describe(const struct stale_batch *self, struct text *out) {
     text_add_char(out, ',');
     writes_describe_times(self->span.from_us, self->span.until_us, out);
     if (self->intervals > 1)
-        text_addf(out, ", in %s stretches", short_count(self->intervals).data);
+        text_addf(out, ", in %s intervals", short_count(self->intervals).data);
 }
 
 void stale_describe_event(const struct event *event, struct text *out) {

@@ -335,7 +335,7 @@ static void measure_writes(const struct state *state, int64_t now_us, struct ava
 
 static struct outage work_outage(const struct work *work, struct work_gap gap) {
     return (struct outage){ gap.from_us, gap.length_us, OUTAGE_CUSTOM, NODE_NONE,
-                            work->is_election ? "no node worked" : "no copy worked" };
+                            work->is_election ? "no node worked" : "no instance worked" };
 }
 
 /* Replaces the role-based metrics with work-based ones. */

@@ -213,7 +213,7 @@ static void describe_conflict(const struct token_conflict *self, const char *ver
 void tokens_describe_wrong(const struct tokens *self, const struct work *work, struct text *out) {
     const struct token_conflict *wrong = &self->wrong;
     if (wrong->number > 0)
-        describe_conflict(wrong, wrong->node == wrong->earlier_node ? "began anew" : "took over",
+        describe_conflict(wrong, wrong->node == wrong->earlier_node ? "began again" : "took over",
                           work, out);
 }
 
@@ -222,5 +222,5 @@ void tokens_describe_late(const struct tokens *self, const struct work *work, st
         return;
 
     describe_conflict(&self->late, "worked", work, out);
-    text_add(out, ": the resource must refuse that work");
+    text_add(out, ": the resource must reject that work");
 }

@@ -824,25 +824,26 @@ static void describe_election_overlap(const struct work_overlap *self, const cha
     const char *time = self->length_us > 0 ? length : "a moment";
 
     if (self->kind == OVERLAP_FROM_START)
-        text_addf(out, "%s worked at once from the start, before any fault",
+        text_addf(out, "%s worked at the same time from the start, before any fault",
                   short_names(self->nodes).data);
     else if (set_count(self->nodes) > 2)
-        text_addf(out, "two or more of %s worked at once for %s", short_names(self->nodes).data,
-                  time);
+        text_addf(out, "two or more of %s worked at the same time for %s",
+                  short_names(self->nodes).data, time);
     else if (self->after_pause)
-        text_addf(out, "%s resumed and went on working beside %s for %s", old, new_holder, time);
+        text_addf(out, "%s resumed and went on working alongside %s for %s", old, new_holder, time);
     else if (self->kind == OVERLAP_NEW_IN_MINORITY)
-        text_addf(out, "%s began to work without a majority, and did so beside %s for %s",
+        text_addf(out, "%s began to work without a majority, and overlapped with %s for %s",
                   new_holder, old, time);
     else if (self->kind == OVERLAP_OLD_IN_MINORITY)
-        text_addf(out, "%s went on working without a majority, and did so beside %s for %s", old,
+        text_addf(out, "%s went on working without a majority, and overlapped with %s for %s", old,
                   new_holder, time);
     else if (self->kind == OVERLAP_TWO_MAJORITIES)
         text_addf(out,
                   "%s and %s each reached a majority but not each other, and both worked for %s",
                   old, new_holder, time);
     else
-        text_addf(out, "%s began to work beside %s, and both worked for %s", new_holder, old, time);
+        text_addf(out, "%s began to work alongside %s, and both worked for %s", new_holder, old,
+                  time);
 }
 
 void work_overlap_describe(const struct work_overlap *self, const char *lock, bool uses_begin_end,
@@ -860,14 +861,15 @@ void work_overlap_describe(const struct work_overlap *self, const char *lock, bo
     /* With three or more instances, the individual durations are unknown. */
     if (set_count(self->nodes) > 2) {
         text_addf(out, "two or more of %s %s for %s", short_names(self->nodes).data,
-                  uses_begin_end ? "believed at once that they held the lock" : "worked at once",
+                  uses_begin_end ? "believed at the same time that they held the lock"
+                                 : "worked at the same time",
                   length.data);
         work_add_lock(lock, out);
         return;
     }
 
     if (work_overlap_is_late_batch(self) && !uses_begin_end)
-        text_addf(out, "%s finished the batch that was under way when it was paused,", old_holder);
+        text_addf(out, "%s finished the batch that was in flight when it was paused,", old_holder);
     else if (self->length_us == 0 && !uses_begin_end)
         text_addf(out, "%s did one more batch", old_holder);
     else if (uses_begin_end)
@@ -904,7 +906,7 @@ void work_describe_method(const struct work *self, struct text *out) {
                   worker, short_seconds(max_us).data);
 
     for (uint8_t i = 0; i < self->lock_count && self->lock_count > 1; i++) {
-        text_add(out, i == 0 ? " The numbers are the worst of the locks " : "");
+        text_add(out, i == 0 ? " The metrics are the worst of the locks " : "");
         text_add_separator(out, i, self->lock_count, " and ");
         text_addf(out, "`%s`%s", self->lock[i].name, i + 1 == self->lock_count ? "." : "");
     }
@@ -925,13 +927,13 @@ void work_describe_event(const struct event *event, struct text *out) {
         text_addf(out, "the service on %s has exited with status %u, and is started again", node,
                   (unsigned)payload->exit_status);
     } else if (event->has_exited) {
-        text_addf(out, "%s no longer waits for an answer from the store, after %s", node,
+        text_addf(out, "%s no longer waits for a reply from the store, after %s", node,
                   short_seconds(event->t_us - event->span_from_us).data);
     } else {
-        text_addf(out, "%s waits for an answer from the store", node);
+        text_addf(out, "%s waits for a reply from the store", node);
     }
 
     if (kind != SYSTEM_EVENT_STORE_WAIT && event->custom_text[0] != '\0')
-        text_addf(out, "%s %s", kind == SYSTEM_EVENT_EXIT ? "; its last words:" : ":",
+        text_addf(out, "%s %s", kind == SYSTEM_EVENT_EXIT ? "; its last output:" : ":",
                   event->custom_text);
 }

@@ -504,7 +504,7 @@ void writes_set_primaries(struct writes *self, int64_t t_us, struct node_set pri
 /* ---- formatting ---- */
 
 struct short_text client_name(uint8_t client) {
-    return client == CLIENT_EXTERNAL ? short_format("the outside client")
+    return client == CLIENT_EXTERNAL ? short_format("the external client")
                                      : short_format("%s's client", node_name(client));
 }
 
@@ -528,11 +528,11 @@ static void describe_span(struct write_span span, struct text *out) {
 
 void writes_describe_missing(uint8_t node, const struct missing_writes *missing, struct text *out) {
     if (missing->count == 0) {
-        text_addf(out, "%s lacks no acknowledged write", node_name(node));
+        text_addf(out, "%s is missing no acknowledged write", node_name(node));
         return;
     }
 
-    text_addf(out, "%s lacks %s write%s acknowledged", node_name(node),
+    text_addf(out, "%s is missing %s write%s acknowledged", node_name(node),
               short_count(missing->count).data, plural(missing->count));
     writes_describe_times(missing->from_us, missing->until_us, out);
 }

@@ -61,7 +61,7 @@ static void offer_actions(const struct fault_menu *menu) {
                 "an action; type its target");
         else
             fault_menu_offer(menu, text_temp("call %s {target}", actions.name[i]),
-                             "an action of the system's file");
+                             "an action of the adapter");
     }
 }
 

@@ -82,7 +82,7 @@ static enum style add_headline(const struct view *view, int64_t now_us, struct t
                   set_count(split) == 2 ? "both" : "all");
         style = STYLE_BAD;
     } else if (set_is_empty(workers)) {
-        text_addf(out, "no copy works\nfor %s\n",
+        text_addf(out, "nobody works\nfor %s\n",
                   panel_format_outage(vacant_for_us(view, now_us, NULL)).data);
         style = vacant != NULL ? STYLE_WARN : STYLE_PLAIN;
     } else if (vacant != NULL) {
@@ -118,7 +118,7 @@ static void add_status(const struct view *view, int64_t now_us, struct strip *st
     else if (!set_is_empty(split))
         strip_add(strip, 20, STYLE_BAD, "SPLIT BRAIN: %s", compact_names(split).data);
     else if (set_is_empty(workers))
-        strip_add(strip, 20, vacant != NULL ? STYLE_WARN : STYLE_PLAIN, "no copy works");
+        strip_add(strip, 20, vacant != NULL ? STYLE_WARN : STYLE_PLAIN, "nobody works");
     else
         strip_add(strip, 20, STYLE_LEADER, "★ %s work%s", compact_names(workers).data,
                   set_count(workers) > 1 ? "" : "s");
@@ -401,14 +401,14 @@ const struct subject_tui service_tui = {
     .choose_targets = choose_key_targets,
     .describe_saved = describe_saved,
 
-    .phrases[PHRASE_LEADER] = "working copy",
+    .phrases[PHRASE_LEADER] = "lock holder",
     .phrases[PHRASE_ELECTION] = "takeover",
     .phrases[PHRASE_BECOMES_LEADER] = "works, and so is the leader",
-    .phrases[PHRASE_NO_LEADER_TO_KILL] = "no copy works; k kills the selected node",
-    .phrases[PHRASE_NONE_ELECTED] = "no copy has begun to work",
-    .phrases[PHRASE_NONE_ELECTABLE] = "no copy has begun to work",
+    .phrases[PHRASE_NO_LEADER_TO_KILL] = "nobody works; k kills the selected node",
+    .phrases[PHRASE_NONE_ELECTED] = "nobody has begun to work",
+    .phrases[PHRASE_NONE_ELECTABLE] = "nobody has begun to work",
     .phrases[PHRASE_PARTITION] = "cut it from the store",
-    .phrases[PHRASE_PARTITION_NEXT] = "partition the next copy that works?",
+    .phrases[PHRASE_PARTITION_NEXT] = "partition the next lock holder?",
     .phrases[PHRASE_OTHER_CLUSTER] = "another service...",
-    .phrases[PHRASE_OTHER_CLUSTER_HELP] = "Type its command: python3 mended.py",
+    .phrases[PHRASE_OTHER_CLUSTER_HELP] = "Type its command: python3 fixed.py",
 };
