@@ -16,9 +16,9 @@ u?sleep | - | wait in poll, with a deadline
 (strtok|atoi|atoll?|atof|tmpnam|mktemp|tempnam|gmtime|localtime|ctime|asctime) | - | no error reporting, or not thread-safe: core/base/text.h, mkstemp, localtime_r
 (setjmp|longjmp|siglongjmp) | - | return an error
 assert | - | REQUIRE of core/base/require.h stays on in every build
-(secure_)?getenv | src/(runtime/(io|session)|cli|tui|harness/worker_pool)/|src/systems/(node/(inside|member)|subject/session/system_file)[.]c | read the environment in io, session, cli or tui
+(secure_)?getenv | src/(runtime/(io|session)|cli|tui|harness/worker_pool)/|src/systems/(node/(sandbox_io|member)|subject/session/adapter_file)[.]c | read the environment in io, session, cli or tui
 (v?[fd]?printf|f?puts|f?putc|putchar|fwrite|perror) | src/(runtime/io/print|runtime/session/trace_file|campaign/scratch|harness/worker_pool/worker)[.]c|src/tui/draw/ | print() of runtime/io/print.h: untrusted text may contain escape sequences
-(exit|_exit|_Exit|quick_exit|abort) | src/(runtime/io/interrupt|runtime/session/|cli/|harness/worker_pool/|tui/|web/)|src/systems/(node/(inside|member|supervisor)|clock/member_clock)[.]c | return an error, or REQUIRE'
+(exit|_exit|_Exit|quick_exit|abort) | src/(runtime/io/interrupt|runtime/session/|cli/|harness/worker_pool/|tui/|web/)|src/systems/(node/(sandbox_io|member|supervisor)|clock/member_clock)[.]c | return an error, or REQUIRE'
 
 # shellcheck disable=SC2046,SC2016
 awk '
