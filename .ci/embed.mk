@@ -1,8 +1,8 @@
 # The files that are built into the program; the Makefile includes this.
 #
-# $(call embed,FOLDER/NAME,FILES) generates the table NAME, which a header of src/FOLDER declares.  Its
-# object is FOLDER/NAME.table.o, so it is built and linked only with that folder.  It also depends on
-# the folders of its files, which change when a file is removed.  A third argument is an option of embed.sh.
+# $(call embed,DIR/NAME,FILES) generates the table NAME, which a header of src/DIR declares.  Its
+# object is DIR/NAME.table.o, so it is built and linked only with that directory.  It also depends on
+# the directories of its files, which change when a file is removed.  A third argument is an option of embed.sh.
 define embed_rule
 TABLES += $(1).table
 $(BUILD)/$(1).table.c: .ci/embed.sh .ci/embed.mk $(2) $(sort $(dir $(2)))

@@ -1,7 +1,7 @@
 #!/bin/sh
 # Print the C source of a table of `struct builtin` (runtime/io/builtin.h), with a row for each text file.
 # Usage: embed.sh [OPTION] TABLE FILE...
-#   --below=FOLDER   a row's name is the whole path below that folder
+#   --below=DIR   a row's name is the whole path below that directory
 #   --classes        the files are Python modules.  A row has the `title` of the class, and no text.
 #
 # The rows are sorted by name, unless one of the files is a menu.txt.  That must name all others,

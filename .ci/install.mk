@@ -2,21 +2,21 @@
 
 PREFIX ?= /usr/local
 
-# Install paths of the man page and the completions (`ringleader list`).  Debian's zsh has a separate folder for
+# Install paths of the man page and the completions (`ringleader list`).  Debian's zsh has a separate directory for
 # packages; fish searches /usr/local only if XDG_DATA_DIRS includes it.
 SHARE = $(PREFIX)/share
-ZSH_FOLDER = $(if $(and $(filter /usr,$(PREFIX)),$(wildcard /etc/debian_version)),vendor-completions,site-functions)
-FISH_FOLDER = $(if $(filter /usr/local,$(PREFIX)),/etc/fish/completions,$(SHARE)/fish/vendor_completions.d)
+ZSH_DIR = $(if $(and $(filter /usr,$(PREFIX)),$(wildcard /etc/debian_version)),vendor-completions,site-functions)
+FISH_DIR = $(if $(filter /usr/local,$(PREFIX)),/etc/fish/completions,$(SHARE)/fish/vendor_completions.d)
 GENERATED = man='$(SHARE)/man/man1/ringleader.1' \
     completion-bash='$(SHARE)/bash-completion/completions/ringleader' \
-    completion-fish='$(FISH_FOLDER)/ringleader.fish' \
-    completion-zsh='$(SHARE)/zsh/$(ZSH_FOLDER)/_ringleader'
+    completion-fish='$(FISH_DIR)/ringleader.fish' \
+    completion-zsh='$(SHARE)/zsh/$(ZSH_DIR)/_ringleader'
 
-# Examples and documentation, installed under the folder names they have in assets and src.
+# Examples and documentation, installed under the directory names they have in assets and src.
 SHARED = $(filter-out %/menu.txt,$(wildcard assets/scenarios/*.ring assets/scenarios/systems/*.ring \
     assets/nodes/* assets/libraries/* assets/services/* assets/applications/* assets/manual/*.md assets/ci/*.yml \
     $(PYTHON_FILES) src/adapters/pyproject.toml src/adapters/ringleader/py.typed src/adapters/logs/*.logs))
-shared_folder = $(SHARE)/ringleader/$(patsubst assets/%,%,$(1:src/%=%))
+shared_dir = $(SHARE)/ringleader/$(patsubst assets/%,%,$(1:src/%=%))
 
 .PHONY: install
 install: all ## into PREFIX=/usr/local (and DESTDIR)
@@ -27,10 +27,10 @@ install: all ## into PREFIX=/usr/local (and DESTDIR)
 	    if [ $$what = man ]; then .ci/man.sh $(PROGRAM); else $(PROGRAM) list $$what; fi > '$(BUILD)/'$$what && \
 	    install -d "$${to%/*}" && \
 	    install -m 644 '$(BUILD)/'$$what "$$to" || exit 1; done
-	@$(foreach d,$(sort $(dir $(SHARED))),to='$(DESTDIR)$(call shared_folder,$d)' && \
+	@$(foreach d,$(sort $(dir $(SHARED))),to='$(DESTDIR)$(call shared_dir,$d)' && \
 	    install -d "$$to" && install -m 644 $(filter $(wildcard $d*),$(SHARED)) "$$to" &&) :
 	@case '$(PREFIX)' in "$$HOME"/*) ! command -v zsh > /dev/null || \
-	    echo "zsh completes ringleader with this in ~/.zshrc, before compinit: fpath+=('$(SHARE)/zsh/$(ZSH_FOLDER)')" ;; \
+	    echo "zsh completes ringleader with this in ~/.zshrc, before compinit: fpath+=('$(SHARE)/zsh/$(ZSH_DIR)')" ;; \
 	esac
 
 .PHONY: uninstall

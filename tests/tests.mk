@@ -1,8 +1,8 @@
 # Tests, benchmarks and style checks.  Included by the Makefile; see tests/README.md.
 #
-# New tests are found by folder.  Marker comments in a test select the targets that run it.
+# New tests are found by directory.  Marker comments in a test select the targets that run it.
 
-# KINDS selects test folders; ONLY selects tests by substrings of their paths.
+# KINDS selects test directories; ONLY selects tests by substrings of their paths.
 KINDS ?= systems tty oracles tools unit stress cli
 ONLY ?=
 # ALL=1: the slow tests run, too, and the others try more seeds, rows and failures.
@@ -25,7 +25,7 @@ comma := ,
 TEST_LIBS = $(if $(DEBUG),,-Wl$(comma)-S) $(CMOCKA_LIBS) $(ALL_LIBS) -lutil -lm
 
 # ---- files ------------------------------------------------------------------
-# In a folder of tests, lib* are helpers; those in C are linked into each program of that folder.
+# In a directory of tests, lib* are helpers; those in C are linked into each program of that directory.
 find_tests = $(sort $(foreach f,$(wildcard $(addprefix tests/,$(1))),$(if $(filter lib%,$(notdir $(f))),,$(f))))
 helpers = $(patsubst %.c,$(BUILD)/%.o,$(wildcard tests/$(1)/lib*.c))
 programs = $(patsubst %.c,$(BUILD)/%,$(filter %.c,$(1)))
@@ -57,11 +57,11 @@ $(BUILD)/tests/%.o: tests/%.c $(BUILD)/flags.list
 	@mkdir -p $(@D)
 	$(call progress,CC,$<)$(compile) $(TEST_CFLAGS)
 
-define folder_rule
+define dir_rule
 $(call programs,$(call find_tests,$(1)/*.c)): %: %.o $(call helpers,$(1)) $(LIBRARY)
 	$$(call progress,LINK,$$@)$$(CC) $$(ALL_LDFLAGS) $$(TEST_LDFLAGS) -o $$@ $$(filter-out $$(EXCLUDED_HELPERS),$$^) $$(TEST_LIBS)
 endef
-$(foreach f,unit/* tty stress/fuzz stress/chaos oracles/model_checker tools/bench,$(eval $(call folder_rule,$(f))))
+$(foreach f,unit/* tty stress/fuzz stress/chaos oracles/model_checker tools/bench,$(eval $(call dir_rule,$(f))))
 # These tests intercept the wrapped calls to inject failures.
 $(BUILD)/tests/unit/runtime/session_trace_source: TEST_LDFLAGS = -Wl,--wrap=state_apply_event
 $(BUILD)/tests/unit/runtime/threads_fail: TEST_LDFLAGS = -Wl,--wrap=pthread_create,--wrap=calloc,--wrap=realloc
@@ -103,7 +103,7 @@ $(FUZZERS:%=%.search): %.search: %
 	    -artifact_prefix=$<-crash- $(addprefix -dict=,$(wildcard tests/stress/fuzz/$(notdir $<).dict)) \
 	    $<.found tests/stress/fuzz/corpus/$(notdir $<) > $<.log 2>&1 || { tail -n 40 $<.log; exit 1; }
 
-# ---- manual tools, one per folder ----------- -----------------------------------
+# ---- manual tools, one per directory ----------- -----------------------------------
 .PHONY: soak bench pictures mutate systems test-output test-explain debian
 debian: ## as root: `make run` and `make test` on a bare Debian 12, 13 and sid; ARGS=trixie
 	@tests/tools/debian/run $(ARGS)

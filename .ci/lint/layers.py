@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
-"""Enforces the layering in src/README.md: dependencies between folders (by includes and symbols), which headers
-belong in include/, which files may use each library, and which terms the dashboard's folders must not mention.
+"""Enforces the layering in src/README.md: dependencies between directories (by includes and symbols), which headers
+belong in include/, which files may use each library, and which terms the dashboard's directories must not mention.
 """
 import glob
 import os
@@ -10,8 +10,8 @@ import subprocess
 import sys
 
 DASHBOARD = "core runtime report tui"
-# Each folder, and those beside it that it may use.  Of two files, the outermost folders in which
-# they differ decide.  The subfolders of a folder that has no table here may all use each other.
+# Each directory, and those beside it that it may use.  Of two files, the outermost directories in which
+# they differ decide.  The subdirectories of a directory that has no table here may all use each other.
 MAY_USE = {
     "": {
         "core": "",
@@ -54,8 +54,8 @@ MAY_USE = {
         "test_suite": "program_model model_checker random_faults",
     },
 }
-# The files that lie directly in such a folder may use all its subfolders, but these only them.
-SHARED_WITH_SUBFOLDERS = re.compile(r"tui/(themes|subject_tui|tui_options)\.")
+# The files that lie directly in such a directory may use all its subdirectories, but these only them.
+SHARED_WITH_SUBDIRECTORIES = re.compile(r"tui/(themes|subject_tui|tui_options)\.")
 FULL_ONLY = re.compile(r"(harness|systems|logs|cli/full)/")
 
 # A library's headers, and the only files that may include them.
@@ -100,20 +100,20 @@ def may_use(user, used):
     if FULL_ONLY.match(used) and not FULL_ONLY.match(user):
         return False
 
-    folder = os.path.commonpath([os.path.dirname(user), os.path.dirname(used)])
-    ours, theirs = (os.path.relpath(path, folder or ".").split("/") for path in (user, used))
-    if folder not in MAY_USE or len(ours) == 1:
+    directory = os.path.commonpath([os.path.dirname(user), os.path.dirname(used)])
+    ours, theirs = (os.path.relpath(path, directory or ".").split("/") for path in (user, used))
+    if directory not in MAY_USE or len(ours) == 1:
         return True
     if len(theirs) == 1:
-        return bool(SHARED_WITH_SUBFOLDERS.match(used))
-    return theirs[0] in MAY_USE[folder].get(ours[0], "").split()
+        return bool(SHARED_WITH_SUBDIRECTORIES.match(used))
+    return theirs[0] in MAY_USE[directory].get(ours[0], "").split()
 
 
 def name_of(path):
     return path.split("/", 1)[1]
 
 
-def top_folder(name):
+def top_dir(name):
     return name.split("/")[0]
 
 
@@ -136,11 +136,11 @@ def include_errors(path, text):
 
 
 def word_errors(path, text):
-    folder = top_folder(name_of(path))
+    directory = top_dir(name_of(path))
     for number, line in enumerate(text.splitlines(), 1):
-        if folder in DASHBOARD.split() and (found := WORDS_OF_SYSTEMS.search(line)):
+        if directory in DASHBOARD.split() and (found := WORDS_OF_SYSTEMS.search(line)):
             yield f"{path}:{number}: `{found[0]}` belongs to a subject in src/systems"
-        if folder != "web" and (found := WORDS_OF_WEB.search(line)):
+        if directory != "web" and (found := WORDS_OF_WEB.search(line)):
             yield f"{path}:{number}: `{found[0]}` belongs to src/web"
 
 
@@ -152,10 +152,10 @@ def name_errors(path, text):
 
 
 def misplaced_headers(texts):
-    """Yields misplaced headers.  A header belongs in include/ if another top folder includes it, even indirectly."""
+    """Yields misplaced headers.  A header belongs in include/ if another top directory includes it, even indirectly."""
     includes = {name_of(path): own_includes(text) for path, text in texts.items()}
     waiting = [header for name, headers in includes.items() for header in headers
-               if top_folder(header) != top_folder(name)]
+               if top_dir(header) != top_dir(name)]
     public = set()
     while waiting:
         header = waiting.pop()
@@ -165,7 +165,7 @@ def misplaced_headers(texts):
 
     for path in texts:
         place = "include" if name_of(path) in public else "src"
-        if top_folder(path) != place:
+        if top_dir(path) != place:
             yield f"{path} belongs in {place}/"
 
 

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Checks module headers against the objects' symbols.
 
-Everything that FOLDER/NAME.o exports is declared in FOLDER/NAME.h, under include/ or next to the source.
+Everything that DIR/NAME.o exports is declared in DIR/NAME.h, under include/ or next to the source.
 A source that uses another module's symbol includes that module's header, directly or through its own header.
 An exported function is documented in the header, not above its definition.
 """

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-# Puts five jobs a second into a queue of RQ. `rq worker`, run in this folder, executes them.
+# Puts five jobs a second into a queue of RQ. `rq worker`, run in this directory, executes them.
 # Both have the defaults of their libraries. See `ringleader help proxies`.
 #
 #     sudo apt install redis-server haproxy python3-rq

@@ -1,4 +1,4 @@
-/* Writes all output of a campaign's results: stdout, report files and the folder of saved runs.
+/* Writes all output of a campaign's results: stdout, report files and the directory of saved runs.
  *
  *     reporter_open(&reporter, &scenario_results, &request);
  *     campaign_execute(&campaign, &limits);
@@ -26,8 +26,8 @@ struct reporter_request {
     enum audience audience; /* verbosity of RESULTS_TEXT */
     struct shard_number shard;
     struct report_request report;
-    const char
-        *save_path; /* folder for all runs with an entry; NULL: save failures in a new folder */
+    const char *save_path; /* directory for all runs with an entry; NULL: save failures in a new
+                              directory */
 
     /* Optional path for the trace of each group's first run with the worst verdict.  Ignored if the
      * run wrote spec.trace itself.  A % is replaced with the group name. */
@@ -39,7 +39,7 @@ struct reporter {
     struct results results;
 
     struct reporter_request request;
-    struct save_folder save;
+    struct save_dir save;
     int error_exit; /* exit code for a requested file that could not be written */
 };
 

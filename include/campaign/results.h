@@ -89,7 +89,7 @@ struct results {
     const char *unchecked[PROPERTY_COUNT]; /* the reason why no run checked the property, or "" */
     const char *setup;                     /* lines; see subject_report.describe_setup */
     const char *notes;                     /* lines */
-    const char *saved_folders;             /* lines */
+    const char *saved_dirs;                /* lines */
     const char *show_command;              /* command that replays the first saved failure */
 
     /* Set by results_conclude(). */

@@ -48,10 +48,10 @@ struct run_spec {
     struct overwrite_policy overwrite;
 
     /* Set by the campaign. */
-    const char *scratch_trace;       /* a second trace file; write errors do not end the run */
-    long scratch_bytes_max;          /* a larger scratch trace is discarded; 0: no limit */
-    const char *scratch_logs;        /* folder for the programs' stderr; see scratch_save_logs() */
-    int64_t deadline_us;             /* on the clock of clock_now_us(); 0: none */
+    const char *scratch_trace; /* a second trace file; write errors do not end the run */
+    long scratch_bytes_max;    /* a larger scratch trace is discarded; 0: no limit */
+    const char *scratch_logs;  /* directory for the programs' stderr; see scratch_save_logs() */
+    int64_t deadline_us;       /* on the clock of clock_now_us(); 0: none */
     const atomic_bool *is_cancelled; /* may be set by another thread */
     bool is_known_to_fail;           /* ignore stop requests until the first failure */
 

@@ -1,5 +1,5 @@
-/* Saves runs to a folder: NAME.ring, NAME.jsonl and NAME-logs/ for each run, plus a report.  The
- * folder is created when the first run is saved.  Nothing more is written after an error. */
+/* Saves runs to a directory: NAME.ring, NAME.jsonl and NAME-logs/ for each run, plus a report.  The
+ * directory is created when the first run is saved.  Nothing more is written after an error. */
 #pragma once
 
 #include <limits.h>
@@ -11,29 +11,29 @@
 #include "report/document.h"
 #include "runtime/io/output.h"
 
-struct save_folder {
+struct save_dir {
     const char *requested_path; /* borrowed; NULL: the first unused ringleader-failure-N */
     struct overwrite_policy overwrite;
 
-    char path[PATH_MAX]; /* "" until the folder is created */
+    char path[PATH_MAX]; /* "" until the directory is created */
     enum err err;
     struct err_info info;
 };
 
-/* Saves a finished run, loads entry->record, and lists the folder in `results`.  If entry->scenario
- * is NULL, the saved scenario consists of the run's recorded commands. */
-void save_run(struct save_folder *self, struct results *results, struct entry *entry,
+/* Saves a finished run, loads entry->record, and lists the directory in `results`.  If
+ * entry->scenario is NULL, the saved scenario consists of the run's recorded commands. */
+void save_run(struct save_dir *self, struct results *results, struct entry *entry,
               struct campaign_run *run);
 
-/* Creates the folder and lists it in `results`, for a failure that has no trace. */
-void save_create_folder(struct save_folder *self, struct results *results);
-/* Writes the report into the already created folder.  The file name includes the shard, since
- * shards may share a folder. */
-void save_campaign_report(struct save_folder *self, const struct document *report,
+/* Creates the directory and lists it in `results`, for a failure that has no trace. */
+void save_create_dir(struct save_dir *self, struct results *results);
+/* Writes the report into the already created directory.  The file name includes the shard, since
+ * shards may share a directory. */
+void save_campaign_report(struct save_dir *self, const struct document *report,
                           struct shard_number shard);
 
 /* Load entry->record from the run's trace (unless already set), or copy the trace to `path`.
- * Neither needs the folder.  Errors: as campaign_run_ensure_trace(), plus I/O errors. */
+ * Neither needs the directory.  Errors: as campaign_run_ensure_trace(), plus I/O errors. */
 enum err save_load_record(struct entry *entry, struct campaign_run *run, struct err_info *info);
 enum err save_trace(struct campaign_run *run, struct overwrite_policy overwrite, const char *path,
                     struct err_info *info);

@@ -1,5 +1,5 @@
 /* Temporary trace and log files of a run, held until it is known whether to save them.  They are in
- * the launcher's folder, which is removed however the program ends. */
+ * the launcher's directory, which is removed however the program ends. */
 #pragma once
 
 #include "campaign/run.h"
@@ -21,7 +21,7 @@ void scratch_reserve(struct scratch *self);
 void scratch_prepare(struct scratch *self, struct run_spec *spec);
 
 /* Copies the programs' stderr to spec->scratch_logs, before another run reuses their processes.
- * The folder is created only if there is output. */
+ * The directory is created only if there is output. */
 void scratch_save_logs(const struct run_spec *spec, const struct engine *engine);
 
 /* Copies a file.  Errors: ERR_READ, ERR_WRITE. */

@@ -46,7 +46,7 @@ struct tui_options {
 
     /* Output. */
     const char *trace;
-    const char *keep;     /* a folder for the nodes' logs */
+    const char *keep;     /* a directory for the nodes' logs */
     const char *record;   /* an asciicast of the screen */
     const char *progress; /* overrides the default progress file */
     bool force;           /* allow overwriting files of another type */

@@ -1,4 +1,4 @@
-"""Runs `python3 -m ringleader` without importing from the current folder."""
+"""Runs `python3 -m ringleader` without importing from the current directory."""
 
 import runpy
 

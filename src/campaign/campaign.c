@@ -125,7 +125,7 @@ enum err campaign_run_ensure_trace(struct campaign_run *run, struct err_info *in
                             run->spec.scratch_bytes_max >> 20);
 
     return err_describe(info, ERR_WRITE,
-                        "cannot write a temporary trace of %s (TMPDIR can name another folder)",
+                        "cannot write a temporary trace of %s (TMPDIR can name another directory)",
                         run->name);
 }
 

@@ -42,7 +42,7 @@ int reporter_open(struct reporter *self, const struct results_kind *kind,
 
     struct err_info info;
     if (request->save_path != NULL &&
-        output_check_folder_writable(request->save_path, &info) != ERR_NONE)
+        output_check_dir_writable(request->save_path, &info) != ERR_NONE)
         return exit_code_report(ERR_WRITE, &info);
 
     self->results.command_line = &self->request.report.line;
@@ -162,15 +162,15 @@ static void print_results(struct reporter *self) {
 }
 
 static void write_reports(struct reporter *self) {
-    const bool has_folder = self->save.path[0] != '\0';
-    if (!has_folder && self->request.report.path_count == 0)
+    const bool has_dir = self->save.path[0] != '\0';
+    if (!has_dir && self->request.report.path_count == 0)
         return;
 
     struct document report = { 0 };
     self->results.kind->describe(&self->results, FOR_REPORT, &report);
     self->error_exit =
         exit_code_worse(self->error_exit, report_files_write(&self->request.report, &report));
-    if (has_folder)
+    if (has_dir)
         save_campaign_report(&self->save, &report, self->results.shard);
     document_free(&report);
 }
@@ -181,15 +181,15 @@ static void print_saved(const struct reporter *self) {
 
     if (self->save.err != ERR_NONE)
         print(stderr, "ringleader: %s was saved: %s\n",
-              results->saved_folders[0] != '\0' ? "not everything" : "nothing",
+              results->saved_dirs[0] != '\0' ? "not everything" : "nothing",
               self->save.info.text[0] != '\0' ? self->save.info.text : err_text(self->save.err));
-    if (results->saved_folders[0] == '\0')
+    if (results->saved_dirs[0] == '\0')
         return;
 
-    struct text folder = text_local(PATH_MAX);
+    struct text dir = text_local(PATH_MAX);
     const char *before = "Saved in ";
-    for (const char *at = results->saved_folders; results_next_line(&at, &folder); before = ", ")
-        print(out, "%s%s", before, folder.data);
+    for (const char *at = results->saved_dirs; results_next_line(&at, &dir); before = ", ")
+        print(out, "%s%s", before, dir.data);
     print(out, ".%s%s\n", results->show_command[0] != '\0' ? " To see the failure: " : "",
           results->show_command);
 }

@@ -36,7 +36,7 @@ static void *allocate(struct results *self, size_t bytes) {
 void results_init(struct results *self, const struct results_kind *kind) {
     *self = (struct results){ .kind = kind, .version = program_version, .shard = { 1, 1 } };
     self->subject = self->command = self->missing_shards = self->reason = "";
-    self->setup = self->notes = self->saved_folders = self->show_command = "";
+    self->setup = self->notes = self->saved_dirs = self->show_command = "";
 
     for (int i = 0; i < PROPERTY_COUNT; i++)
         self->unchecked[i] = "";
@@ -192,7 +192,7 @@ void results_merge(struct results *self, struct results *shard) {
     merge_totals(self, shard);
     results_add_lines(self, &self->setup, shard->setup);
     results_add_lines(self, &self->notes, shard->notes);
-    results_add_lines(self, &self->saved_folders, shard->saved_folders);
+    results_add_lines(self, &self->saved_dirs, shard->saved_dirs);
     if (self->show_command[0] == '\0')
         self->show_command = shard->show_command;
     if (shard->has_checked)

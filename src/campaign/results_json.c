@@ -73,7 +73,7 @@ static const struct saved_field head_fields[] = {
     { "missing", SAVED_STRING, IF_SET(results, missing_shards) },
     { "setup", SAVED_LINES, IF_SET(results, setup) },
     { "notes", SAVED_LINES, IF_SET(results, notes) },
-    { "kept", SAVED_LINES, IF_SET(results, saved_folders) },
+    { "kept", SAVED_LINES, IF_SET(results, saved_dirs) },
     { "show", SAVED_STRING, IF_SET(results, show_command) },
     { 0 },
 };

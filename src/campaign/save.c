@@ -1,4 +1,4 @@
-/* Saves runs to a folder.  Scratch files are copied, not renamed, because they may be on another
+/* Saves runs to a directory.  Scratch files are copied, not renamed, because they may be on another
  * file system. */
 #include "campaign/save.h"
 
@@ -36,12 +36,12 @@ enum { FILE_STEM_BYTES = NAME_MAX - sizeof ".jsonl" };
 
 /* ---- files ---- */
 
-/* Writes FOLDER/NAME and the suffix to `out`, and returns `out`. */
-static const char *join_path(char out[PATH_MAX], const char *folder, const char *name,
+/* Writes DIR/NAME and the suffix to `out`, and returns `out`. */
+static const char *join_path(char out[PATH_MAX], const char *dir, const char *name,
                              const char *suffix) {
     struct text path = text_init(out, PATH_MAX);
 
-    text_add(&path, folder);
+    text_add(&path, dir);
     if (path.length > 0 && out[path.length - 1] != '/')
         text_add_char(&path, '/');
     text_add(&path, name);
@@ -93,25 +93,23 @@ enum err save_load_record(struct entry *entry, struct campaign_run *run, struct 
                                  : err_describe(info, ERR_NO_MEMORY, "%s", err_text(ERR_NO_MEMORY));
 }
 
-static enum err make_log_folder(struct trace_header header, const char *path,
-                                struct err_info *info) {
+static enum err make_log_dir(struct trace_header header, const char *path, struct err_info *info) {
     if (!header.subject->speaks_node_protocol)
-        return log_folder_open((struct log_folder){ .path = path, .force = true }, NULL, &header,
-                               info);
+        return log_dir_open((struct log_dir){ .path = path, .force = true }, NULL, &header, info);
 
     const bool is_made = mkdir(path, 0777) == 0 || errno == EEXIST;
     return is_made ? ERR_NONE : output_error(path, ERR_WRITE, strerror(errno), info);
 }
 
-/* Copies only regular files, because the nodes can write to their log folder. */
+/* Copies only regular files, because the nodes can write to their log directory. */
 static enum err copy_logs(const struct campaign_run *run, const char *to, struct err_info *info) {
-    DIR *folder = opendir(run->scratch.logs);
-    if (folder == NULL)
+    DIR *dir = opendir(run->scratch.logs);
+    if (dir == NULL)
         return output_error(to, ERR_WRITE, strerror(errno), info);
 
-    enum err err = make_log_folder(run->spec.header, to, info);
+    enum err err = make_log_dir(run->spec.header, to, info);
 
-    for (const struct dirent *file; err == ERR_NONE && (file = readdir(folder)) != NULL;) {
+    for (const struct dirent *file; err == ERR_NONE && (file = readdir(dir)) != NULL;) {
         char log[PATH_MAX], copy[PATH_MAX];
         struct stat status;
         if (lstat(join_path(log, run->scratch.logs, file->d_name, ""), &status) == 0 &&
@@ -120,11 +118,11 @@ static enum err copy_logs(const struct campaign_run *run, const char *to, struct
                                join_path(copy, to, file->d_name, ""), info);
     }
 
-    closedir(folder);
+    closedir(dir);
     return err;
 }
 
-static enum err write_scenario(struct save_folder *self, const struct entry *entry,
+static enum err write_scenario(struct save_dir *self, const struct entry *entry,
                                const struct run_spec *spec, const char *path) {
     if (entry->scenario == NULL && reproduce_unavailable_reason(entry->record) != NULL)
         return ERR_NONE;
@@ -148,9 +146,9 @@ static enum err write_scenario(struct save_folder *self, const struct entry *ent
     return has_memory ? err : ERR_NO_MEMORY;
 }
 
-/* ---- the folder ---- */
+/* ---- the directory ---- */
 
-static enum err make_folder(struct save_folder *self) {
+static enum err make_dir(struct save_dir *self) {
     for (unsigned number = 1; self->path[0] == '\0'; number++) {
         const char *path = self->requested_path != NULL
                                ? self->requested_path
@@ -166,22 +164,22 @@ static enum err make_folder(struct save_folder *self) {
     return ERR_NONE;
 }
 
-static void note_folder(const struct save_folder *self, struct results *results) {
-    struct text folder = text_local(PATH_MAX);
-    text_addf(&folder, "%s", self->path);
-    results_add_lines(results, &results->saved_folders, folder.data);
+static void note_dir(const struct save_dir *self, struct results *results) {
+    struct text dir = text_local(PATH_MAX);
+    text_addf(&dir, "%s", self->path);
+    results_add_lines(results, &results->saved_dirs, dir.data);
 }
 
-void save_create_folder(struct save_folder *self, struct results *results) {
+void save_create_dir(struct save_dir *self, struct results *results) {
     if (self->err == ERR_NONE)
-        self->err = make_folder(self);
+        self->err = make_dir(self);
     if (self->err == ERR_NONE)
-        note_folder(self, results);
+        note_dir(self, results);
 }
 
-static void note_saved(const struct save_folder *self, struct results *results,
+static void note_saved(const struct save_dir *self, struct results *results,
                        const struct run_result *result, const char *trace) {
-    note_folder(self, results);
+    note_dir(self, results);
     if (results->show_command[0] != '\0' || result->verdict.exit != EXIT_VIOLATED)
         return;
 
@@ -193,7 +191,7 @@ static void note_saved(const struct save_folder *self, struct results *results,
 }
 
 /* Returns true if another entry was saved under this file name, as with "a b" and "a-b". */
-static bool is_name_taken(const struct save_folder *self, const struct results *results,
+static bool is_name_taken(const struct save_dir *self, const struct results *results,
                           const struct entry *entry, const char *name) {
     char path[PATH_MAX];
     if (access(join_path(path, self->path, name, ".jsonl"), F_OK) != 0)
@@ -209,7 +207,7 @@ static bool is_name_taken(const struct save_folder *self, const struct results *
     return false;
 }
 
-void save_run(struct save_folder *self, struct results *results, struct entry *entry,
+void save_run(struct save_dir *self, struct results *results, struct entry *entry,
               struct campaign_run *run) {
     char path[PATH_MAX];
     struct text name = text_local(FILE_STEM_BYTES);
@@ -220,7 +218,7 @@ void save_run(struct save_folder *self, struct results *results, struct entry *e
     if (self->err == ERR_NONE)
         self->err = save_load_record(entry, run, &self->info);
     if (self->err == ERR_NONE)
-        self->err = make_folder(self);
+        self->err = make_dir(self);
     if (self->err == ERR_NONE)
         self->err = save_trace(run, self->overwrite,
                                join_path(path, self->path, name.data, ".jsonl"), &self->info);
@@ -235,7 +233,7 @@ void save_run(struct save_folder *self, struct results *results, struct entry *e
                                    join_path(path, self->path, name.data, ".ring"));
 }
 
-void save_campaign_report(struct save_folder *self, const struct document *report,
+void save_campaign_report(struct save_dir *self, const struct document *report,
                           struct shard_number shard) {
     const char *name = shard.count > 1 ? text_temp("report-%" PRIu64, shard.index) : "report";
     char path[PATH_MAX];

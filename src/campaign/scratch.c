@@ -23,7 +23,7 @@ void scratch_reserve(struct scratch *self) {
     struct err_info ignored;
 
     if (programs_open(&ignored) == ERR_NONE)
-        snprintf(self->stem, sizeof self->stem, "%s/run-%u", programs_launcher.folder, ++count);
+        snprintf(self->stem, sizeof self->stem, "%s/run-%u", programs_launcher.dir, ++count);
 }
 
 void scratch_prepare(struct scratch *self, struct run_spec *spec) {
@@ -33,12 +33,12 @@ void scratch_prepare(struct scratch *self, struct run_spec *spec) {
     snprintf(self->trace, sizeof self->trace, "%s-%d.jsonl", self->stem, (int)getpid());
     spec->scratch_trace = self->trace;
 
-    const struct log_folder logs = { .path = self->logs, .force = true };
+    const struct log_dir logs = { .path = self->logs, .force = true };
     struct err_info ignored;
     snprintf(self->logs, sizeof self->logs, "%s-%d-logs", self->stem, (int)getpid());
     if (spec->header.subject->speaks_node_protocol)
         spec->scratch_logs = self->logs;
-    else if (log_folder_open(logs, NULL, &spec->header, &ignored) != ERR_NONE)
+    else if (log_dir_open(logs, NULL, &spec->header, &ignored) != ERR_NONE)
         self->logs[0] = '\0';
 }
 
@@ -59,7 +59,7 @@ enum err scratch_copy(const char *from, struct overwrite_policy overwrite, const
     return is_read ? err : err_describe(info, ERR_READ, "cannot read %s", from);
 }
 
-static void save_log(const struct engine *engine, uint8_t node, const char *folder) {
+static void save_log(const struct engine *engine, uint8_t node, const char *dir) {
     struct text last_line = text_local(RUN_LINE_BYTES), log = text_local(PATH_MAX);
     engine_stderr(engine, node, &last_line, &log);
     if (last_line.length == 0)
@@ -67,8 +67,8 @@ static void save_log(const struct engine *engine, uint8_t node, const char *fold
 
     char copy[PATH_MAX];
     struct err_info ignored;
-    snprintf(copy, sizeof copy, "%s/%s.log", folder, node_name(node));
-    (void)mkdir(folder, 0700);
+    snprintf(copy, sizeof copy, "%s/%s.log", dir, node_name(node));
+    (void)mkdir(dir, 0700);
     (void)scratch_copy(log.data, (struct overwrite_policy){ .force = true }, copy, &ignored);
 }
 
@@ -81,12 +81,12 @@ void scratch_remove(const struct scratch *self) {
     if (self->trace[0] != '\0')
         (void)unlink(self->trace);
 
-    DIR *folder = self->logs[0] != '\0' ? opendir(self->logs) : NULL;
-    if (folder == NULL)
+    DIR *dir = self->logs[0] != '\0' ? opendir(self->logs) : NULL;
+    if (dir == NULL)
         return;
 
-    for (const struct dirent *file; (file = readdir(folder)) != NULL;)
-        (void)unlinkat(dirfd(folder), file->d_name, 0);
-    closedir(folder);
+    for (const struct dirent *file; (file = readdir(dir)) != NULL;)
+        (void)unlinkat(dirfd(dir), file->d_name, 0);
+    closedir(dir);
     (void)rmdir(self->logs);
 }

@@ -605,7 +605,7 @@ static enum err reject_first_word(const char *word, struct err_info *info) {
     if (stat(word, &file_info) == 0 && S_ISDIR(file_info.st_mode))
         return err_describe(
             info, ERR_USAGE,
-            "%.200s is a folder; name a trace in it, or give it to `ringleader explain`", word);
+            "%.200s is a directory; name a trace in it, or give it to `ringleader explain`", word);
 
     const struct line_text hint = suggest_operand(&cmd_dashboard, word);
     struct text message = text_init(info->text, sizeof info->text);

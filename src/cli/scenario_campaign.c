@@ -106,7 +106,7 @@ static void execute_run(const struct campaign *campaign, struct campaign_run *ru
 /* ---- results ---- */
 
 /* Adds how to reproduce the run.  No command can repeat a scenario from stdin, but the --keep
- * folder has a copy. */
+ * directory has a copy. */
 static void add_repro_command(struct results *results, struct entry *entry) {
     if (text_equal(entry->source, "-")) {
         results_add_lines(

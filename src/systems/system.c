@@ -259,8 +259,8 @@ static void note_time_of_day(struct system *self) {
     struct text date = text_local(32), time = text_local(32);
     const int64_t day_us = sys_wall_clock_us(),
                   drift_us = day_us - self->host.sim.network.now_us - self->wall_clock_origin_us;
-    /* Without a log folder the logs are not saved, so no note is needed. */
-    if (self->setup->log_folder[0] == '\0' || llabs(drift_us) < DRIFT_MAX_US)
+    /* Without a log directory the logs are not saved, so no note is needed. */
+    if (self->setup->log_dir[0] == '\0' || llabs(drift_us) < DRIFT_MAX_US)
         return;
 
     self->wall_clock_origin_us += drift_us;
@@ -765,7 +765,7 @@ static void close_system(struct network *ring) {
     log_follower_close(&self->follower);
 }
 
-/* Makes the shared folder and the logs, and starts all members and the thread.  After an error
+/* Makes the shared directory and the logs, and starts all members and the thread.  After an error
  * the caller closes the cluster. */
 static enum err open_all(struct system *self, struct err_info *info) {
     /* This fails only if descriptors run out, and then fills in *info. */

@@ -37,7 +37,7 @@ const int example_program_count = 1 + HIDDEN_EXAMPLE_PROGRAMS;
 struct launcher programs_launcher;
 
 enum err programs_open(struct err_info *info) {
-    return err_describe(info, ERR_WRITE, "a page has no temporary folder");
+    return err_describe(info, ERR_WRITE, "a page has no temporary directory");
 }
 
 void programs_set_determinism_seed(uint64_t seed) {}
@@ -172,7 +172,7 @@ bool process_has_files(const struct process *self) {
     return false;
 }
 
-void process_remove_folder(const struct process *self) {}
+void process_remove_dir(const struct process *self) {}
 bool process_trim_log(struct process *self) {
     return false;
 }

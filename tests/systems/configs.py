@@ -23,8 +23,8 @@ def configured(name, *words, files=()):
     a list of pairs if a value repeats.
     """
     files = list(files.items() if isinstance(files, dict) else files)
-    with tempfile.TemporaryDirectory() as folder:
-        copies = [Path(folder, str(number)) for number in range(len(files))]
+    with tempfile.TemporaryDirectory() as directory:
+        copies = [Path(directory, str(number)) for number in range(len(files))]
         for copy, (_, text) in zip(copies, files, strict=True):
             copy.write_text(text)
 

@@ -43,12 +43,12 @@ def wait_for(condition, timeout_s=120):
         time.sleep(0.1)
 
 
-def processes_in(folder):
-    """Returns the IDs of the processes whose working directory is in this folder."""
+def processes_in(directory):
+    """Returns the IDs of the processes whose working directory is in this directory."""
     found = []
     for pid in filter(str.isdigit, os.listdir("/proc")):
         with contextlib.suppress(OSError):
-            if Path(os.readlink(f"/proc/{pid}/cwd")).is_relative_to(folder):
+            if Path(os.readlink(f"/proc/{pid}/cwd")).is_relative_to(directory):
                 found.append(int(pid))
     return found
 
@@ -80,26 +80,26 @@ class Run:
 
 
 class Cli:
-    """The program under test, in a scratch folder that links to `assets` and `tests`.
+    """The program under test, in a scratch directory that links to `assets` and `tests`.
 
     Arguments are one string, which is split as in a shell. Each command and its output are printed,
     so that pytest shows them if the test fails."""
 
-    def __init__(self, folder):
-        self.folder = folder
+    def __init__(self, directory):
+        self.directory = directory
         for name in "assets", "tests":
-            (folder / name).symlink_to(ROOT / name)
+            (directory / name).symlink_to(ROOT / name)
 
     def write(self, name, text):
         """Creates a file, which is executable if it begins with #!."""
-        path = self.folder / name
+        path = self.directory / name
         path.parent.mkdir(exist_ok=True)
         path.write_text(text)
         if text.startswith("#!"):
             path.chmod(0o755)
 
     def read(self, name):
-        return (self.folder / name).read_text()
+        return (self.directory / name).read_text()
 
     @contextlib.contextmanager
     def start(self, arguments, **variables):
@@ -107,10 +107,10 @@ class Cli:
         terminates it if it still runs, and checks that it has left nothing behind."""
         print(f"$ ringleader {arguments}")
         with tempfile.TemporaryDirectory() as sandboxes:
-            with open(self.folder / "stdout", "w") as out, open(self.folder / "stderr", "w") as err:
+            with open(self.directory / "stdout", "w") as out, open(self.directory / "stderr", "w") as err:
                 process = subprocess.Popen(
                     [PROGRAM, *shlex.split(arguments)],
-                    cwd=self.folder,
+                    cwd=self.directory,
                     env=ENVIRONMENT | {"TMPDIR": sandboxes} | variables,
                     stdin=subprocess.DEVNULL,
                     stdout=out,
@@ -137,7 +137,7 @@ class Cli:
 
     def runs(self, command, arguments, **variables):
         """Returns the results of `run` or `survey` by their names."""
-        saved = Path(tempfile.mkdtemp(prefix="kept-", dir=self.folder))
+        saved = Path(tempfile.mkdtemp(prefix="kept-", dir=self.directory))
         done = self(f"{command} -q --format json --keep {saved} {arguments}", **variables)
         assert done.returncode in (PASS, FAIL, INCONCLUSIVE), done.stderr
 

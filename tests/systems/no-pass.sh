@@ -3,10 +3,10 @@
 # matching interface.
 # Prints each interface's name, after NOT unless it was rejected for an expected reason.
 export LEADERS=$2
-it=$PWD/tests/data/systems/no-election.sh store="--store tests/data/systems/idle-store.sh" folder=$1-$2
-mkdir "$folder"
-sed '1a # system: No election' "$it" > "$folder/file"
-chmod +x "$folder/file"
+it=$PWD/tests/data/systems/no-election.sh store="--store tests/data/systems/idle-store.sh" directory=$1-$2
+mkdir "$directory"
+sed '1a # system: No election' "$it" > "$directory/file"
+chmod +x "$directory/file"
 
 ways() {
     cat << END
@@ -14,8 +14,8 @@ json         -- $it json
 json-terms   -- $it json-terms
 state        --state '$it state' -- $it start
 client       --state '$it state' --client $it -- $it start
-file         -- $folder/file
-app          --app 'while echo served; do sleep 0.2; done' --works served -- $folder/file
+file         -- $directory/file
+app          --app 'while echo served; do sleep 0.2; done' --works served -- $directory/file
 works        --works token -- $it works
 begins       --begins elected --ends deposed -- $it begins
 store-works  $store --works token -- $it works
@@ -36,11 +36,11 @@ try() {
     [ "$1" = survey ] || options='--seed 1 --set shrink=no,failover=1s,patience=15s'
     [[ $1$2 != testjson* ]] || options='--seeds 1..3 --set shrink=no'
 
-    eval "ringleader $1 -q -n 3 -j 1 --keep $folder/$2.kept $options $3" > "$folder/$2.said" 2>&1 < /dev/null
-    if [[ $? = [123] ]] && grep -qE "^(FAIL|OPEN|ERROR).*($reasons)|for a JSON node there is" "$folder/$2.said"; then
+    eval "ringleader $1 -q -n 3 -j 1 --keep $directory/$2.kept $options $3" > "$directory/$2.said" 2>&1 < /dev/null
+    if [[ $? = [123] ]] && grep -qE "^(FAIL|OPEN|ERROR).*($reasons)|for a JSON node there is" "$directory/$2.said"; then
         echo "$2"
     else
-        echo "NOT $2: $(grep -E '^(PASS|FAIL|OPEN|ERROR|ringleader)' "$folder/$2.said" | tail -n 1)"
+        echo "NOT $2: $(grep -E '^(PASS|FAIL|OPEN|ERROR|ringleader)' "$directory/$2.said" | tail -n 1)"
     fi
 }
 

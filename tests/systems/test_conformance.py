@@ -212,10 +212,10 @@ def test_a_foreign_file_is_rejected_before_anything_starts(cli, system):
         assert done.returncode == USAGE
         assert "Give the file that the server reads" in done.stderr
         assert "example-phrase" not in done.stderr + done.stdout
-        assert not (cli.folder / "kept").exists()
+        assert not (cli.directory / "kept").exists()
 
 
-def test_a_folder_without_the_programs_is_rejected(cli, system):
+def test_a_dir_without_the_programs_is_rejected(cli, system):
     done = cli(f"survey --only kill -- {system} programs=tests")
 
     assert done.returncode == USAGE

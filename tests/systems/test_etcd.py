@@ -37,7 +37,7 @@ def test_an_unknown_flag_is_reported_with_the_servers_message(cli):
 
 def test_a_broken_python_is_reported(cli):
     cli.write("bin/python3", "#!/bin/sh\necho 'SyntaxError: invalid syntax' >&2; exit 1\n")
-    done = cli("run leader-dies -- etcd", PATH=f"{cli.folder}/bin:{os.environ['PATH']}")
+    done = cli("run leader-dies -- etcd", PATH=f"{cli.directory}/bin:{os.environ['PATH']}")
 
     assert "etcd fails on the verb `describe`: SyntaxError: invalid syntax" in done.stderr
 
@@ -45,9 +45,9 @@ def test_a_broken_python_is_reported(cli):
 @pytest.mark.slow
 def test_a_missing_server_is_reported_with_the_command_that_installs_it(cli):
     install = "sudo apt install etcd-server python3-etcd3 python3-yaml"
-    (cli.folder / "python3").symlink_to(sys.executable)
-    done = cli("run leader-dies -- etcd", PATH=cli.folder)
-    listed = cli("list systems", PATH=cli.folder)
+    (cli.directory / "python3").symlink_to(sys.executable)
+    done = cli("run leader-dies -- etcd", PATH=cli.directory)
+    listed = cli("list systems", PATH=cli.directory)
 
     assert done.returncode == USAGE
     assert done.stderr == f"ringleader: etcd is not installed: {install}\n"

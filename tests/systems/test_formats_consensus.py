@@ -192,13 +192,13 @@ def test_a_zookeeper_without_a_file_has_our_defaults():
     assert system.failover_s() == 7
 
 
-@pytest.mark.parametrize("subfolder", ["", "bin", "lib"])
-def test_zookeeper_runs_the_jars_of_a_release(tmp_path, subfolder):
+@pytest.mark.parametrize("subdirectory", ["", "bin", "lib"])
+def test_zookeeper_runs_the_jars_of_a_release(tmp_path, subdirectory):
     jars = [tmp_path / "lib" / name for name in ("zookeeper-jute-3.9.9.jar", "zookeeper-3.9.9.jar")]
     for path in *jars, tmp_path / "bin/zkServer.sh":
         path.parent.mkdir(exist_ok=True)
         path.touch(0o755)
-    assert configured("zookeeper", f"programs={tmp_path / subfolder}").jars() == jars
+    assert configured("zookeeper", f"programs={tmp_path / subdirectory}").jars() == jars
 
 
 def test_a_zookeeper_release_without_jars_is_rejected(tmp_path):
@@ -265,7 +265,7 @@ def test_all_vault_nodes_have_one_storage():
         configured("vault", files={"A:one": raft("x"), "B:two": consul})
 
 
-def test_vault_rejects_a_folder_whose_programs_it_would_not_run(tmp_path):
+def test_vault_rejects_a_dir_whose_programs_it_would_not_run(tmp_path):
     (tmp_path / "consul").touch(0o755)
     configured("vault", f"programs={tmp_path}", files={"file": 'storage "consul" {}'})
     with pytest.raises(UsageError, match="there is no vault in it"):

@@ -30,8 +30,8 @@ def restore_path(monkeypatch):
     monkeypatch.setenv("PATH", os.environ["PATH"])
 
 
-def with_programs(name, folders):
-    system = configured(name, f"programs={folders}")
+def with_programs(name, directories):
+    system = configured(name, f"programs={directories}")
     system.use_programs(upgraded=False)  # configured() has restored the PATH
     return system
 
@@ -233,7 +233,7 @@ def test_the_server_of_mariadb_is_not_mysql(tmp_path, monkeypatch):
         configured("mysql").version()
 
 
-def test_each_folder_of_programs_is_used_or_rejected(tmp_path):
+def test_each_dir_of_programs_is_used_or_rejected(tmp_path):
     write_program(tmp_path / "server/postgres", "postgres (PostgreSQL) 99.1")
     write_program(tmp_path / "manager/repmgr", "repmgr 9.9.9")
     system = with_programs("repmgr", f"{tmp_path}/server:{tmp_path}/manager")

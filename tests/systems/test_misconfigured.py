@@ -43,4 +43,4 @@ def test_all_rejected_directives_are_named_with_the_version(cli):
 
     assert done.returncode == USAGE
     assert re.search(r"Redis \d.* does not start .* future-one: .*; future-two: ", done.stderr)
-    assert "programs=FOLDER" in done.stderr and "phrase" not in done.stderr
+    assert "programs=DIR" in done.stderr and "phrase" not in done.stderr

@@ -66,7 +66,7 @@ def test_max_downtime_limits_any_outage(cli, limit, code):
 def test_an_interrupted_survey_reports_its_finished_rows(cli):
     options = "-n 2 --only kill-all,follower-partition,link-cut -j 1 --format json --trace %.jsonl"
     with cli.start(f"survey {options} --report report.md -- {NOTEBOOK}"):
-        wait_for(lambda: list(cli.folder.glob("*.jsonl")))
+        wait_for(lambda: list(cli.directory.glob("*.jsonl")))
     result = json.loads(cli.read("stdout"))
 
     assert result["ending"] == "interrupted"
@@ -89,7 +89,7 @@ def test_a_terminal_shows_the_running_rows_until_ctrl_c(cli):
     def tmux(*words):
         command = ["tmux", "-f", "/dev/null", "-S", "socket", *words]
         environment = ENVIRONMENT | {"SHELL": "/bin/sh"}
-        return subprocess.check_output(command, cwd=cli.folder, env=environment, text=True)
+        return subprocess.check_output(command, cwd=cli.directory, env=environment, text=True)
 
     def screen():
         return tmux("capture-pane", "-p")
@@ -128,7 +128,7 @@ def test_shards_that_repeat_their_faults_add_up(cli):
 
 
 def test_a_cluster_that_does_not_start_affects_only_its_own_row(cli):
-    fails_once = f'[ "$1 $NODE" = "start B" ] && mkdir {cli.folder}/once && exit 7'
+    fails_once = f'[ "$1 $NODE" = "start B" ] && mkdir {cli.directory}/once && exit 7'
     cli.write("fickle", f'#!/bin/sh\n# system: Fickle\n{fails_once}\nexec {NOTEBOOK} "$@"\n')
     done = cli("survey -n 2 --only follower-partition,kill-all -j 1 --format json -- ./fickle")
 

@@ -24,7 +24,7 @@ exec sleep 7000
 
 
 def install(cli, version, format=1, runs=None):
-    (cli.folder / str(version)).mkdir(exist_ok=True)
+    (cli.directory / str(version)).mkdir(exist_ok=True)
     script = SERVER.format(version=version, format=format, runs=runs or version)
     cli.write(f"{version}/bin/release-server", script)
 
@@ -58,7 +58,7 @@ def test_each_node_reports_the_version_that_it_runs(cli):
 
 @pytest.mark.slow
 @pytest.mark.needs("redis")
-def test_the_result_and_the_trace_name_the_version_in_the_folder_and_not_that_on_the_path(cli):
+def test_the_result_and_the_trace_name_the_version_in_the_dir_and_not_that_on_the_path(cli):
     cli.write(
         "new/redis-server",
         f"""#!/bin/bash
@@ -82,12 +82,12 @@ def test_a_server_that_is_not_the_announced_one_is_reported(cli):
     [
         ("programs=tests", "programs=tests: there is no release-server in it"),
         ("programs=1 C:programs=tests", "programs=tests: there is no release-server in it"),
-        ("programs=", "programs=: there is no such folder"),
-        ("programs=1 upgrade-to=3", "upgrade-to=3: there is no such folder"),
+        ("programs=", "programs=: there is no such directory"),
+        ("programs=1 upgrade-to=3", "upgrade-to=3: there is no such directory"),
         ("programs=1 B:upgrade-to=2", "upgrade-to is for all nodes"),
     ],
 )
-def test_a_folder_that_would_not_be_used_is_rejected(cli, options, error):
+def test_a_dir_that_would_not_be_used_is_rejected(cli, options, error):
     done = cli(f"survey --only kill -- {RELEASES} {options}")
     assert done.returncode == USAGE
     assert error in done.stderr
@@ -144,7 +144,7 @@ def test_upgrades_need_their_option(cli):
     for command in "run upgrade.ring", "survey --only upgrade-failover":
         done = cli(f"{command} -- {RELEASES} programs=1")
         assert done.returncode == USAGE
-        assert "upgrade-to=FOLDER" in done.stderr
+        assert "upgrade-to=DIR" in done.stderr
 
 
 def test_the_row_upgrade_takes_the_followers_first(cli):

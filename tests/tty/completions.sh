@@ -7,9 +7,9 @@ cd "$(dirname "$0")/../.." || exit 2
 command -v lowdown > /dev/null || { echo '1..0 # SKIP `make install` needs lowdown'; exit 0; }
 export LC_ALL=C.UTF-8
 unset TMUX XDG_DATA_DIRS XDG_DATA_HOME XDG_CONFIG_HOME ZDOTDIR
-folder=$(mktemp -d)
+directory=$(mktemp -d)
 tm() { tmux -L "ringleader-$$" -f /dev/null "$@"; }
-trap 'tm kill-server 2> /dev/null; rm -rf "$folder"' EXIT
+trap 'tm kill-server 2> /dev/null; rm -rf "$directory"' EXIT
 number=0 failed=0
 
 tap_result() { # STATUS TEXT
@@ -27,20 +27,20 @@ shows() { # SHELL LINE: waits up to 20 s for the last line to be LINE
     return 1
 }
 
-export HOME=$folder/home
-# without that last folder fish would begin by reading every man page of the machine
-mkdir -p "$HOME/.config/fish" "$folder/work" "$HOME"/{.local/share,.cache}/fish/generated_completions
+export HOME=$directory/home
+# without that last directory fish would begin by reading every man page of the machine
+mkdir -p "$HOME/.config/fish" "$directory/work" "$HOME"/{.local/share,.cache}/fish/generated_completions
 # `all` is already built: it is the program under test.
-env -u MAKEFLAGS -u MAKELEVEL make -s -o all install PREFIX="$HOME/.local" BUILD="${BUILD:-build/gcc}" > "$folder/output" 2>&1
+env -u MAKEFLAGS -u MAKELEVEL make -s -o all install PREFIX="$HOME/.local" BUILD="${BUILD:-build/gcc}" > "$directory/output" 2>&1
 tap_result $? 'it is installed'
-sed 's/^/# /' "$folder/output"
+sed 's/^/# /' "$directory/output"
 export PATH=$HOME/.local/bin:$PATH
-cd "$folder/work" || exit 2
+cd "$directory/work" || exit 2
 touch my-trace.jsonl
 printf '#!/bin/sh\n' > my-node && chmod +x my-node
 
 echo ". /usr/share/bash-completion/bash_completion; PS1='\$ '" > "$HOME/bash"
-printf '%s\n' "PS1='$ '" "$(grep -o 'fpath+=.*' "$folder/output")" 'autoload -U compinit && compinit -u' > "$HOME/.zshrc"
+printf '%s\n' "PS1='$ '" "$(grep -o 'fpath+=.*' "$directory/output")" 'autoload -U compinit && compinit -u' > "$HOME/.zshrc"
 printf '%s\n' 'set -g fish_autosuggestion_enabled 0; set -g fish_greeting' "function fish_prompt; echo '$ '; end" > "$HOME/.config/fish/config.fish"
 
 for shell in bash zsh fish; do

@@ -1,5 +1,5 @@
 /* Tests that the config file applies only to interactive use, and that errors in it are shown.
- * Uses a terminal and a temporary home folder. */
+ * Uses a terminal and a temporary home directory. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

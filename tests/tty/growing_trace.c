@@ -13,14 +13,14 @@ static struct pty pty;
 
 /* A leads, and is paused; then B leads. */
 int main(void) {
-    char folder[] = "/tmp/ringleader-tty-XXXXXX", path[64], trace[4096] = "";
+    char dir[] = "/tmp/ringleader-tty-XXXXXX", path[64], trace[4096] = "";
     FILE *in = fopen("tests/data/traces/clean_terms.jsonl", "r");
     if (in == NULL || fread(trace, 1, sizeof trace - 1, in) == 0)
         return 1;
     fclose(in);
     const char *rest = strchr(strstr(trace, "\"pause\""), '\n') + 1;
     const size_t first = (size_t)(rest - trace), second = strlen(rest);
-    snprintf(path, sizeof path, "%s/pipe", mkdtemp(folder));
+    snprintf(path, sizeof path, "%s/pipe", mkdtemp(dir));
     const int pipe = mkfifo(path, 0600) == 0 ? open(path, O_RDWR) : -1;
     ok(write(pipe, trace, first) == (ssize_t)first, "the first part is written");
     pty_start(&pty, &(struct pty_options){ 0 }, (const char *const[]){ path, NULL });
@@ -35,6 +35,6 @@ int main(void) {
     pty_close(&pty);
     close(pipe);
     unlink(path);
-    rmdir(folder);
+    rmdir(dir);
     return tap_end();
 }

@@ -1,12 +1,12 @@
-# Helpers for tests that use tmux.  `shows` and `see` inspect $session.  Changes to a temporary folder.
+# Helpers for tests that use tmux.  `shows` and `see` inspect $session.  Changes to a temporary directory.
 program=$(realpath "${RINGLEADER:-build/ringleader}")
 export LC_ALL=C.UTF-8
 unset TMUX
-folder=$(mktemp -d)
-export TMPDIR=$folder
+directory=$(mktemp -d)
+export TMPDIR=$directory
 tm() { tmux -L "ringleader-$$" -f /dev/null "$@"; }
-trap 'tm kill-server 2> /dev/null; rm -rf "$folder"' EXIT
-cd "$folder" || exit 2
+trap 'tm kill-server 2> /dev/null; rm -rf "$directory"' EXIT
+cd "$directory" || exit 2
 number=0 failed=0 session=it
 
 tap_result() { # STATUS TEXT
@@ -34,7 +34,7 @@ sleepers() { grep -lsaP "^sleep\x00$long\x00" /proc/[0-9]*/cmdline; }
 are() { [ "$(sleepers | wc -l)" -eq "$1" ]; }
 
 # shellcheck disable=SC2317
-no_folders() { [ -z "$(find . -name 'ringleader-*')" ]; }
+no_dirs() { [ -z "$(find . -name 'ringleader-*')" ]; }
 
 # A tmux server that exits with its last session can race with a new session.  Start the server last, because
 # sessions inherit its environment.

@@ -259,7 +259,7 @@ static uint64_t number_from(const char *name, uint64_t fallback) {
     return given != NULL && given[0] != '\0' ? strtoull(given, NULL, 0) : fallback;
 }
 
-/* Changes to a temporary folder, which receives any saved files. */
+/* Changes to a temporary directory, which receives any saved files. */
 static void enter(char *work, char *root, size_t bytes) {
     char program[2200];
     const char *given = getenv("RINGLEADER");
@@ -275,13 +275,13 @@ static void enter(char *work, char *root, size_t bytes) {
 
 static void leave(const char *work, const char *root) {
     struct dirent *entry;
-    DIR *folder = opendir(".");
-    while (folder != NULL && (entry = readdir(folder)) != NULL) {
+    DIR *dir = opendir(".");
+    while (dir != NULL && (entry = readdir(dir)) != NULL) {
         if (entry->d_name[0] != '.')
             (void)unlink(entry->d_name);
     }
-    if (folder != NULL)
-        closedir(folder);
+    if (dir != NULL)
+        closedir(dir);
     if (chdir(root) == 0)
         (void)rmdir(work);
 }

@@ -78,8 +78,8 @@ kill -KILL $!
 wait $! 2> /dev/null
 within 20 are 0
 tap_result $? "ringleader is killed, and nothing of its programs is left"
-within 20 no_folders
-tap_result $? "nor of their folders"
+within 20 no_dirs
+tap_result $? "nor of their directories"
 
 "$program" run -q --time 1000s -n 3 leader-dies -- sh parent > /dev/null 2>&1 &
 within 20 are 9

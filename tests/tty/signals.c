@@ -126,10 +126,10 @@ static void the_trace_is_whole_after_a_signal(void) {
 
 /* The trace comes from a pipe whose writer stops in the middle of a line. */
 static void a_slow_pipe_blocks_nothing(void) {
-    char folder[] = "/tmp/ringleader-tty-XXXXXX", path[64], trace[1000];
+    char dir[] = "/tmp/ringleader-tty-XXXXXX", path[64], trace[1000];
     FILE *in = fopen("tests/data/traces/clean_terms.jsonl", "r");
     const size_t length = in != NULL ? fread(trace, 1, sizeof trace, in) : 0;
-    snprintf(path, sizeof path, "%s/pipe", mkdtemp(folder));
+    snprintf(path, sizeof path, "%s/pipe", mkdtemp(dir));
     const int pipe = mkfifo(path, 0600) == 0 ? open(path, O_RDWR) : -1;
     const char *const args[] = { path, NULL };
     for (int i = 0; i < 2; i++) {
@@ -149,7 +149,7 @@ static void a_slow_pipe_blocks_nothing(void) {
         fclose(in);
     close(pipe);
     unlink(path);
-    rmdir(folder);
+    rmdir(dir);
 }
 
 int main(void) {

@@ -193,13 +193,13 @@ struct resources {
 };
 
 static inline int entries_of(const char *path) {
-    DIR *folder = opendir(path);
-    if (folder == NULL)
+    DIR *dir = opendir(path);
+    if (dir == NULL)
         return -1;
     int entries = 0;
-    while (readdir(folder) != NULL)
+    while (readdir(dir) != NULL)
         entries++;
-    closedir(folder);
+    closedir(dir);
     return entries;
 }
 

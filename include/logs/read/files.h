@@ -1,4 +1,4 @@
-/* Reads logs from files, folders and standard input. */
+/* Reads logs from files, directories and standard input. */
 #pragma once
 
 #include <stddef.h>
@@ -7,8 +7,8 @@
 
 struct log_reader;
 
-/* Reads a file (optionally compressed), all files under a folder, or standard input ("-").  Skips
- * files without any timestamp or known line, and files in a folder that are not logs.  ERR_USAGE:
+/* Reads a file (optionally compressed), all files under a directory, or standard input ("-"). Skips
+ * files without any timestamp or known line, and files in a directory that are not logs. ERR_USAGE:
  * cannot open `path`.  ERR_TRACE: it is not text, or too large to decompress.  ERR_READ, and the
  * errors of log_input_feed(). */
 enum err log_files_read(struct log_reader *self, const char *path, struct err_info *info);

@@ -16,8 +16,8 @@ struct log_reader *log_reader_open(void);
 void log_reader_close(struct log_reader *self); /* also frees the inputs; NULL is allowed */
 
 /* Adds the rules of one system, replacing any with the same name.  The name is `path` without
- * folder and `.logs`; `text` is copied.  Only allowed before the first line is read or explained.
- * ERR_USAGE: "PATH:LINE:COLUMN: what is wrong". */
+ * directory and `.logs`; `text` is copied.  Only allowed before the first line is read or
+ * explained. ERR_USAGE: "PATH:LINE:COLUMN: what is wrong". */
 enum err log_reader_add_rules(struct log_reader *self, const char *path, const char *text,
                               size_t length, struct err_info *info);
 

@@ -1,5 +1,5 @@
 /* Files embedded in the executable.  .ci/embed.mk generates the tables, each terminated by a row of
- * NULLs.  Other folders declare their own tables. */
+ * NULLs.  Other directories declare their own tables. */
 #pragma once
 
 #include <stddef.h>

@@ -27,6 +27,6 @@ enum file_type {
 enum err file_type_peek(struct lines *file, const char *path, enum file_type *out,
                         struct err_info *info);
 
-/* Detects the type of a regular file.  Pipes, which can be read only once, and folders count as
+/* Detects the type of a regular file.  Pipes, which can be read only once, and directories count as
  * FILE_TYPE_OTHER.  Returns false if out of memory; other errors surface when the file is read. */
 bool file_type_detect(const char *path, enum file_type *out);

@@ -39,9 +39,11 @@ enum err output_check(struct overwrite_policy policy, const char *path, enum out
                       struct err_info *info);
 /* Checks that `path` could be opened for writing, and leaves it unchanged.  Error: ERR_WRITE. */
 enum err output_check_writable(const char *path, struct err_info *info);
-/* Checks that files could be created in a folder, which need not exist yet.  Error: ERR_WRITE. */
-enum err output_check_folder_writable(const char *path, struct err_info *info);
-/* Creates the missing parent folders of `path`.  Errors surface when `path` itself is created. */
+/* Checks that files could be created in a directory, which need not exist yet.  Error: ERR_WRITE.
+ */
+enum err output_check_dir_writable(const char *path, struct err_info *info);
+/* Creates the missing parent directories of `path`.  Errors surface when `path` itself is created.
+ */
 void output_make_parents(const char *path, mode_t mode);
 /* Calls output_check(), then creates or truncates the file; "-" is stdout.  On error, returns NULL
  * and sets *info. */
@@ -70,5 +72,5 @@ void output_record_out_of_memory(void);
 int output_end(int exit_code);
 
 /* Appends `pattern` with its first % replaced by `name`.  Slashes in `name` become dashes, so that
- * it cannot select a folder. */
+ * it cannot select a directory. */
 void output_trace_name(const char *pattern, const char *name, struct text *out);

@@ -1,8 +1,9 @@
 /* Starts programs and ensures that none outlives ringleader.
  *
- * A launcher owns a folder with a $NODE_DIR and a stderr file for each program.  It also runs a
+ * A launcher owns a directory with a $NODE_DIR and a stderr file for each program.  It also runs a
  * guard, a small shell script.  When the pipe to the guard closes, even after SIGKILL, the guard
- * kills all programs and their descendants and removes the folder.  Any thread may start programs.
+ * kills all programs and their descendants and removes the directory.  Any thread may start
+ * programs.
  */
 #pragma once
 
@@ -16,9 +17,9 @@
 enum { PROGRAM_COMMAND_BYTES = 2048 }; /* maximum size of a shell command */
 
 struct launcher {
-    char folder[200];        /* "": not open */
-    char parent_folder[200]; /* the folder before launcher_disown(), or "" */
-    int guard_in;            /* write end of the guard's pipe */
+    char dir[200];        /* "": not open */
+    char parent_dir[200]; /* the directory before launcher_disown(), or "" */
+    int guard_in;         /* write end of the guard's pipe */
     pid_t guard;
     /* In ticks since boot; 0 unless this process is a subreaper. */
     unsigned long guard_start_ticks;
@@ -29,19 +30,19 @@ struct launcher {
     bool (*is_cancelled)(void); /* optional; returns true to stop waiting for responses */
     void (*_Atomic on_slow_init)(
         void); /* optional; called once if `init` has no response after 2 s */
-    atomic_uint folder_count;
+    atomic_uint dir_count;
     /* Borrowed, or NULL.  Runs in virtual time reuse its processes, unless they check
      * determinism. */
     struct process_pool *pool;
 };
 
-/* Creates the launcher's folder in `parent`, an absolute path, and starts the guard.  *self must be
- * zeroed.  Errors: ERR_NO_FD, ERR_NO_THREAD (cannot start the guard), ERR_WRITE (cannot create the
- * folder). */
+/* Creates the launcher's directory in `parent`, an absolute path, and starts the guard.  *self must
+ * be zeroed.  Errors: ERR_NO_FD, ERR_NO_THREAD (cannot start the guard), ERR_WRITE (cannot create
+ * the directory). */
 enum err launcher_open(struct launcher *self, const char *parent, struct err_info *info);
-/* Kills all started processes and removes the folder.  Returns false if the wait for that timed out
- * (PROCESS_EXIT_TIMEOUT_S); the guard then continues in the background.  No-op if not open. */
+/* Kills all started processes and removes the directory.  Returns false if the wait for that timed
+ * out (PROCESS_EXIT_TIMEOUT_S); the guard then continues in the background.  No-op if not open. */
 bool launcher_close(struct launcher *self);
-/* Marks the launcher as closed in a forked child, leaving the folder and the guard to the
+/* Marks the launcher as closed in a forked child, leaving the directory and the guard to the
  * parent. */
 void launcher_disown(struct launcher *self);

@@ -56,7 +56,7 @@ void pool_record_line(struct pool_run *self, uint8_t node);
 void pool_record_response(struct pool_run *self, uint8_t node, const struct response *response,
                           enum response_status status);
 
-/* Returns the node's process, with its folder and log, to the pool if it is reusable. */
+/* Returns the node's process, with its directory and log, to the pool if it is reusable. */
 void pool_release(struct pool_run *self, uint8_t node);
 
 /* Releases the processes of all nodes, and frees `self`. */

@@ -17,7 +17,7 @@ enum { PROGRAM_LINE_BYTES = 64 * 1024, PROCESS_BACKLOG_BYTES = 8 << 20 };
 struct process {
     struct launcher *launcher; /* borrowed; NULL: never started */
     pid_t pid;                 /* 0: not running */
-    unsigned folder;           /* number of its $NODE_DIR, unchanged by restarts; 0: none yet */
+    unsigned dir;              /* number of its $NODE_DIR, unchanged by restarts; 0: none yet */
     int in, out;               /* the parent's ends of its stdin and stdout; -1: closed */
     struct buffer input;       /* not yet written to its stdin */
     struct buffer output;      /* read from its stdout, not yet consumed */
@@ -38,8 +38,8 @@ struct process {
  * launcher.  Call before the first start.  On error, returns false and sets errno. */
 bool process_set_persistent_log(struct process *self, struct launcher *launcher, const char *path);
 
-/* Runs the command in a shell.  A restarted process retains its folder and log.  Errors: ERR_NO_FD,
- * ERR_NO_THREAD (cannot spawn). */
+/* Runs the command in a shell.  A restarted process retains its directory and log.  Errors:
+ * ERR_NO_FD, ERR_NO_THREAD (cannot spawn). */
 enum err process_start(struct process *self, struct launcher *launcher, const char *command,
                        struct err_info *info);
 
@@ -128,7 +128,7 @@ bool process_flush(struct process *self);
 bool process_has_files(const struct process *self);
 /* Removes the process's $NODE_DIR recursively, ignoring errors.  The next start creates it
  * again. */
-void process_remove_folder(const struct process *self);
+void process_remove_dir(const struct process *self);
 
 /* Returns whether any process in the group is running or waiting for a CPU or a disk, and sets
  * *cpu_ns to the group's total CPU time.  Returns false without /proc. */

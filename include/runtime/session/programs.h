@@ -23,8 +23,8 @@ void programs_close(void);
  * replaced by the user's.  Errors: ERR_USAGE if the program cannot or may not be run, and those of
  * programs_open() and programs_unpack(). */
 enum err programs_prepare(const struct trace_header *header, char *command, struct err_info *info);
-/* Writes an embedded file, named with `suffix`, to the open launcher's folder unless it exists, and
- * appends its path to `path`.  Error: ERR_WRITE. */
+/* Writes an embedded file, named with `suffix`, to the open launcher's directory unless it exists,
+ * and appends its path to `path`.  Error: ERR_WRITE. */
 enum err programs_unpack(const struct builtin *file, const char *suffix, struct text *path,
                          struct err_info *info);
 

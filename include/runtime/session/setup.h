@@ -34,7 +34,7 @@ struct scenario *setup_load_builtin(const char *name, struct diagnostics *diagno
  * error. */
 struct scenario *setup_load_inline(const char *lines, struct diagnostics *diagnostics);
 
-/* Returns true if `path` is readable and not a folder. */
+/* Returns true if `path` is readable and not a directory. */
 bool setup_is_file(const char *path);
 /* Reads at most `bytes` from a file or stdin (-), and sets errno.  Returns EXIT_PASS, EXIT_USAGE
  * for a wrong path, or EXIT_ENVIRONMENT for any other failure. */

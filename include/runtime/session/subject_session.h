@@ -48,8 +48,8 @@ struct pending_work {
     bool is_urgent; /* see struct session_wait */
 };
 
-/* The folder to which the nodes write their logs. */
-struct log_folder {
+/* The directory to which the nodes write their logs. */
+struct log_dir {
     const char *path; /* borrowed; NULL: the logs are not saved */
     bool force;       /* the logs of an earlier run may be removed */
 };
@@ -76,8 +76,8 @@ struct subject_session {
     void (*find_pending_work)(const struct state *state, struct pending_work *out);
 
     const struct catalog *catalog; /* built-in systems; only one subject may have a catalog */
-    /* Implements log_folder_open(); NULL if the nodes have no logs. */
-    enum err (*open_logs)(struct log_folder logs, const char *run, struct trace_header *header,
+    /* Implements log_dir_open(); NULL if the nodes have no logs. */
+    enum err (*open_logs)(struct log_dir logs, const char *run, struct trace_header *header,
                           struct err_info *info);
 };
 
@@ -93,8 +93,8 @@ const struct subject *subject_select(const struct settings *settings);
 /* Returns ERR_USAGE, with the message that this subject cannot run in virtual time. */
 enum err subject_reject_simulation(const struct subject *subject, struct err_info *info);
 
-/* Creates the log folder, removes earlier logs, and stores its absolute path in the header.  `run`
- * names a subfolder if the command has several runs, and is otherwise NULL.  Errors: ERR_USAGE if
- * the subject has no logs or existing logs may not be removed, and ERR_WRITE. */
-enum err log_folder_open(struct log_folder logs, const char *run, struct trace_header *header,
-                         struct err_info *info);
+/* Creates the log directory, removes earlier logs, and stores its absolute path in the header.
+ * `run` names a subdirectory if the command has several runs, and is otherwise NULL.  Errors:
+ * ERR_USAGE if the subject has no logs or existing logs may not be removed, and ERR_WRITE. */
+enum err log_dir_open(struct log_dir logs, const char *run, struct trace_header *header,
+                      struct err_info *info);

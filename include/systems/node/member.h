@@ -22,7 +22,7 @@ _Noreturn void member_main(void);
 /* Environment variable with the path of the pipe to which member_exec() atomically writes a struct
  * member_exec_notice. */
 #define MEMBER_EXEC_PIPE_VARIABLE "RINGLEADER_EXEC_PIPE"
-#define MEMBER_PARENT_VARIABLE "RINGLEADER_PARENT_DIR" /* launcher.parent_folder */
+#define MEMBER_PARENT_VARIABLE "RINGLEADER_PARENT_DIR" /* launcher.parent_dir */
 struct member_exec_notice {
     uint8_t node;
     char command_line[EVENT_TEXT_BYTES];

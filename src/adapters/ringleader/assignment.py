@@ -236,8 +236,8 @@ class Assignment:
 
         if not found and include.recognizes:
             found = list(filter(include.recognizes, others))
-        folder = PurePath(parent.path).parent
-        near = [file for file in found if PurePath(file.path).is_relative_to(folder)]
+        directory = PurePath(parent.path).parent
+        near = [file for file in found if PurePath(file.path).is_relative_to(directory)]
         found = [file for file in found if file.nodes] or near or found
         if len(found) > 1:
             raise _ambiguous_files_error(

@@ -35,8 +35,8 @@ CLIENT_HOSTS = [NODE] if NODE in MEMBERS else MEMBERS  # the local server, if th
 class Marker:
     """A boolean shared between processes, stored as the existence of a file."""
 
-    def __init__(self, name: str, folder: Path = SHARED_DIR) -> None:
-        self.path = folder / name
+    def __init__(self, name: str, directory: Path = SHARED_DIR) -> None:
+        self.path = directory / name
 
     def __bool__(self) -> bool:
         return os.access(self.path, os.F_OK)

@@ -54,7 +54,7 @@ def unprivileged_prefix() -> list[str]:
 
 def write_launcher(path: Path, module: str) -> None:
     """Writes a shell script that runs a module of this package."""
-    folder = shlex.quote(str(Path(__file__).parents[1]))
+    directory = shlex.quote(str(Path(__file__).parents[1]))
     python = shlex.join([sys.executable, "-m", module])
-    write_lines(path, ["#!/bin/sh", f'cd {folder} && exec {python} "$@"'])
+    write_lines(path, ["#!/bin/sh", f'cd {directory} && exec {python} "$@"'])
     path.chmod(0o755)

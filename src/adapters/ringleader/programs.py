@@ -10,39 +10,39 @@ from ringleader.errors import UsageError
 from ringleader.node import NODE, Marker
 
 _INSTALLED_PATH = os.getenv("PATH", "")
-_SUBFOLDERS = ("", "bin", "sbin")
+_SUBDIRECTORIES = ("", "bin", "sbin")
 
 UPGRADED = Marker(f"upgraded-{NODE}")  # the node runs the `upgrade-to` programs
 
 
-def find_folders(option: str, value: str, names: Sequence[str]) -> list[Path]:
-    """Resolves a PATH-like option value to absolute folders. Raises UsageError unless each entry,
+def find_dirs(option: str, value: str, names: Sequence[str]) -> list[Path]:
+    """Resolves a PATH-like option value to absolute directories. Raises UsageError unless each entry,
     or its bin or sbin, contains a program that matches one of the globs in `names`."""
-    folders = []
+    directories = []
     for entry in value.split(":"):
         root = Path(os.path.abspath(os.path.expanduser(entry)))
         if not names:
             raise UsageError(f"invalid option {option}: the system sets no `program_names`")
         if not entry or not root.is_dir():
-            raise UsageError(f"invalid option {option}={entry}: there is no such folder")
+            raise UsageError(f"invalid option {option}={entry}: there is no such directory")
 
-        candidates = (root / subfolder for subfolder in _SUBFOLDERS)
+        candidates = (root / subdirectory for subdirectory in _SUBDIRECTORIES)
         found = [item for item in candidates if any(contains_program(item, name) for name in names)]
         if not found:
             expected = " or ".join(names)
             raise UsageError(f"invalid option {option}={entry}: there is no {expected} in it")
-        folders += found
-    return folders
+        directories += found
+    return directories
 
 
-def contains_program(folder: Path, name: str) -> bool:
-    """Returns true if `folder` has an executable or jar that matches `name`."""
-    files = filter(Path.is_file, folder.glob(name))
+def contains_program(directory: Path, name: str) -> bool:
+    """Returns true if `directory` has an executable or jar that matches `name`."""
+    files = filter(Path.is_file, directory.glob(name))
     return any(file.suffix == ".jar" or os.access(file, os.X_OK) for file in files)
 
 
 def find_selected(name: str) -> Path | None:
-    """Looks up a program only in the folders passed to put_on_path()."""
+    """Looks up a program only in the directories passed to put_on_path()."""
     path = shutil.which(name, path=os.environ["PATH"].removesuffix(_INSTALLED_PATH).rstrip(":"))
     return Path(path) if path else None
 
@@ -56,6 +56,6 @@ def require_next_minor(old: str, new: str) -> None:
         raise UsageError(f"{old} cannot go straight to {new}: no minor release may be skipped")
 
 
-def put_on_path(folders: Sequence[Path]) -> None:
-    """Prepends `folders` to the original PATH, for this process and its children."""
-    os.environ["PATH"] = ":".join([*map(str, folders), _INSTALLED_PATH])
+def put_on_path(directories: Sequence[Path]) -> None:
+    """Prepends `directories` to the original PATH, for this process and its children."""
+    os.environ["PATH"] = ":".join([*map(str, directories), _INSTALLED_PATH])

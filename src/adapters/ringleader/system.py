@@ -14,7 +14,7 @@ from ringleader.errors import Refused, UsageError, wait_until
 from ringleader.library import Library
 from ringleader.node import NODE
 from ringleader.options import Option, parse_words
-from ringleader.programs import UPGRADED, contains_program, find_folders, put_on_path
+from ringleader.programs import UPGRADED, contains_program, find_dirs, put_on_path
 from ringleader.proxy import Proxy, UserProxy
 from ringleader.server import has_exited, start_server
 
@@ -85,10 +85,10 @@ class System(ABC):
     have no side effects."""
 
     title: str
-    install = ""  # the install command; its `-p FOLDER` is also searched for programs
+    install = ""  # the install command; its `-p DIR` is also searched for programs
     libraries: Sequence[Library] = ()  # required Python modules
-    # The programs that determine the version. A `programs` folder must contain at least one, and
-    # the adapter must use each one that it contains. See program_folders.
+    # The programs that determine the version. A `programs` directory must contain at least one, and
+    # the adapter must use each one that it contains. See program_dirs.
     program_names: Sequence[str] = ()
     config_kinds: Sequence[FileKind] = ()  # formats for --config; the first match applies
     settings: Mapping[str, object] = {}  # treated like command-line settings
@@ -135,7 +135,7 @@ class System(ABC):
     has_lookup = False
     stores_data = True
 
-    programs = Option("", "a folder with another release's programs; or several, as in PATH")
+    programs = Option("", "a directory with another release's programs; or several, as in PATH")
     upgrade_to = Option(
         "", "like `programs`, for the action `upgrade` and the survey's upgrade rows"
     )
@@ -164,8 +164,8 @@ class System(ABC):
         self.user_proxy = self._read_proxy(proxy_files) if proxy_files else None
         self.effective_settings: Mapping[str, object] = {}  # see failover_s()
 
-        self._old_folders, self._new_folders = (
-            find_folders(option, self.option_values[option], self.program_names)
+        self._old_dirs, self._new_dirs = (
+            find_dirs(option, self.option_values[option], self.program_names)
             if option in self.option_values
             else []
             for option in ("programs", "upgrade-to")
@@ -185,18 +185,18 @@ class System(ABC):
         return self.user_proxy.port if self.user_proxy else default
 
     def use_programs(self, upgraded: bool) -> None:
-        """Sets `program_folders` from `programs`, preceded by `upgrade-to` if `upgraded`, and
+        """Sets `program_dirs` from `programs`, preceded by `upgrade-to` if `upgraded`, and
         prepends them to PATH."""
-        self.program_folders = (self._new_folders if upgraded else []) + self._old_folders
-        put_on_path(self.program_folders)
+        self.program_dirs = (self._new_dirs if upgraded else []) + self._old_dirs
+        put_on_path(self.program_dirs)
 
     def choose_program(self, *names: str) -> str:
-        """Returns the name found first in `program_folders`, or else the first of `names`."""
+        """Returns the name found first in `program_dirs`, or else the first of `names`."""
         found = (
             name
-            for folder in self.program_folders
+            for directory in self.program_dirs
             for name in names
-            if contains_program(folder, name)
+            if contains_program(directory, name)
         )
         return next(found, names[0])
 

@@ -154,16 +154,16 @@ def start(system: System) -> int:
 
 def choose_interpreter(system_class: type[System], words: Sequence[str]) -> None:
     """Re-executes with another Python if this one is missing a library. Tries the `install` prefix,
-    the `programs` folders, and the distribution's Python."""
+    the `programs` directories, and the distribution's Python."""
     if all(library.is_installed() for library in system_class.libraries):
         return
 
     packages = [library.package for library in system_class.libraries]
     probe = f"from importlib.util import find_spec; exit(not all(map(find_spec, {packages})))"
-    folders = filter(None, parse_words(words).get("programs", "").split(":"))
-    roots = (folder.rstrip("/").removesuffix("/bin") for folder in folders)
-    for folder in *re.findall(r" -p (\S+)", system_class.install), *roots, "/usr":
-        python = os.path.abspath(os.path.expanduser(f"{folder}/bin/python3"))
+    directories = filter(None, parse_words(words).get("programs", "").split(":"))
+    roots = (directory.rstrip("/").removesuffix("/bin") for directory in directories)
+    for directory in *re.findall(r" -p (\S+)", system_class.install), *roots, "/usr":
+        python = os.path.abspath(os.path.expanduser(f"{directory}/bin/python3"))
         if python == sys.executable or not os.path.exists(python):
             continue
         if subprocess.run([python, "-c", probe], capture_output=True, cwd="/").returncode == 0:

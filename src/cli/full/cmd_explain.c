@@ -180,7 +180,7 @@ static int explain_main(const struct options *options) {
         return explain_line(options);
     if (options->operand_count == 0)
         return setup_usage_error(
-            "explain: expected log files, traces, saved results or a folder, or "
+            "explain: expected log files, traces, saved results or a directory, or "
             "one of them on stdin (ringleader explain --help)");
 
     const struct explain_request request = {

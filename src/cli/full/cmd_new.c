@@ -50,7 +50,7 @@ static enum err find_scenario(const char *path, const char *name, const char **o
 /* Sets *out to the source of a subclass of `system`, to be saved as NAME.py. */
 static enum err find_subclass(const struct builtin *system, const char *name, const char **out,
                               struct err_info *info) {
-    /* Python searches the script's folder first, and client libraries are named after their
+    /* Python searches the script's directory first, and client libraries are named after their
      * systems. */
     if (text_equal(name, "ringleader") || system_find(name) != NULL || store_find(name) != NULL)
         return err_describe(info, ERR_USAGE,

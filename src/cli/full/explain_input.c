@@ -62,9 +62,9 @@ static enum err add_trace(struct explain_input *self, const char *path) {
     return buffer_add(&self->traces, path, strlen(path) + 1) ? ERR_NONE : ERR_NO_MEMORY;
 }
 
-static enum err add_if_trace(struct explain_input *self, const char *folder, const char *name) {
+static enum err add_if_trace(struct explain_input *self, const char *dir, const char *name) {
     struct text path = text_local(PATH_MAX);
-    text_add(&path, folder);
+    text_add(&path, dir);
     text_add(&path, path.data[path.length - 1] == '/' ? "" : "/");
     text_add(&path, name);
 
@@ -74,11 +74,11 @@ static enum err add_if_trace(struct explain_input *self, const char *folder, con
     return content == FILE_TYPE_TRACE ? add_trace(self, path.data) : ERR_NONE;
 }
 
-/* Adds the traces in `folder`, unless it also contains logs.  A --keep folder has its logs in
- * subfolders. */
-static enum err add_saved_traces(struct explain_input *self, const char *folder) {
+/* Adds the traces in `directory`, unless it also contains logs.  A --keep directory has its logs in
+ * subdirectories. */
+static enum err add_saved_traces(struct explain_input *self, const char *dir) {
     struct dirent **files;
-    const int count = scandir(folder, &files, NULL, alphasort);
+    const int count = scandir(dir, &files, NULL, alphasort);
     if (count < 0)
         return errno == ENOMEM ? ERR_NO_MEMORY : ERR_NONE;
 
@@ -89,7 +89,7 @@ static enum err add_saved_traces(struct explain_input *self, const char *folder)
     enum err err = ERR_NONE;
     for (int i = 0; i < count; i++) {
         if (err == ERR_NONE && !has_logs && has_extension(files[i]->d_name, ".jsonl"))
-            err = add_if_trace(self, folder, files[i]->d_name);
+            err = add_if_trace(self, dir, files[i]->d_name);
         free(files[i]);
     }
 

@@ -14,7 +14,7 @@
 
 /* All pointers are borrowed. */
 struct explain_request {
-    char *const *paths; /* files, folders or pipes; - is stdin */
+    char *const *paths; /* files, directories or pipes; - is stdin */
     int path_count;     /* at least 1 */
 
     /* Only for logs. */
@@ -37,9 +37,9 @@ struct explain_input {
     struct analysis *analysis;
 };
 
-/* Lists the traces (including those in a --keep folder), merges the results, or reads and analyses
- * the logs.  Returns ERR_TRACE if no rules match the logs, and ERR_USAGE for a scenario or a mix of
- * traces and logs.  Call explain_input_close() even after an error. */
+/* Lists the traces (including those in a --keep directory), merges the results, or reads and
+ * analyses the logs.  Returns ERR_TRACE if no rules match the logs, and ERR_USAGE for a scenario or
+ * a mix of traces and logs.  Call explain_input_close() even after an error. */
 enum err explain_input_open(struct explain_input *self, const struct explain_request *request,
                             struct err_info *info);
 void explain_input_close(struct explain_input *self);

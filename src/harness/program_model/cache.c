@@ -448,7 +448,7 @@ static void write_input(struct cache *self, const struct local *local, uint32_t 
 
 /* Replaces a process with the spare, and starts a new spare. */
 static void replace_process(struct cache *self, struct process *process) {
-    /* Files in a program's folder are state that the search cannot roll back. */
+    /* Files in a program's directory are state that the search cannot roll back. */
     self->wrote_files |= process_has_files(process);
     process_close(process);
     while (process->pid == 0 && self->err == ERR_NONE) { /* twice if there was no spare yet */

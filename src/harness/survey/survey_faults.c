@@ -103,7 +103,7 @@ const char *survey_fault_unsupported_reason(const char *name, const struct trace
         if (!text_equal(fault->name, name))
             continue;
         if (!is_service && survey_upgrades(fault->survey))
-            return "needs the system's option upgrade-to=FOLDER (ringleader help upgrade)";
+            return "needs the system's option upgrade-to=DIR (ringleader help upgrade)";
         if (is_service && fault->survey->scope == FOR_REPLICAS)
             return "needs a store of several nodes: use --store-nodes 3";
     }

@@ -234,7 +234,7 @@ static void update_entry(const struct model_search *self, struct campaign_run *r
     progress->states = check->stats.states;
     reporter_add(self->reporter, entry, check->outcome == MODEL_CHECK_VIOLATED ? run : NULL);
     if (entry->exit == EXIT_VIOLATED && check->outcome != MODEL_CHECK_VIOLATED)
-        save_create_folder(&self->reporter->save, results);
+        save_create_dir(&self->reporter->save, results);
 }
 
 /* The next round gets more states if this one hit its limit, and otherwise more nodes. */

@@ -15,11 +15,10 @@
 enum { FILE_BYTES = 4096 };
 
 /* Returns the number that follows `key` in a file, or -1 if there is none, as for "max". */
-static int64_t read_number(const char *folder, const char *name, const char *key) {
+static int64_t read_number(const char *dir, const char *name, const char *key) {
     char text[FILE_BYTES], *end;
-    const char *at = sys_read_file(text_temp("%s/%s", folder, name), text, sizeof text)
-                         ? strstr(text, key)
-                         : NULL;
+    const char *at =
+        sys_read_file(text_temp("%s/%s", dir, name), text, sizeof text) ? strstr(text, key) : NULL;
     if (at == NULL)
         return -1;
 
@@ -81,7 +80,7 @@ static void read_groups(struct machine *self, const char *list, const char *key,
     }
 }
 
-struct machine machine_read(const char *folder) {
+struct machine machine_read(const char *dir) {
     const struct cpu_totals cores = cpu_meter_read_cores();
     const int64_t available_kib = read_number("/proc", "meminfo", "MemAvailable:");
     struct machine self = {
@@ -93,7 +92,7 @@ struct machine machine_read(const char *folder) {
     self.quota_cores = self.cores;
 
     struct statvfs disk;
-    if (statvfs(folder, &disk) == 0 && disk.f_blocks > 0)
+    if (statvfs(dir, &disk) == 0 && disk.f_blocks > 0)
         self.free_disk_bytes = (int64_t)(disk.f_bavail * disk.f_frsize);
 
     char list[FILE_BYTES];

@@ -17,8 +17,8 @@ struct machine {
     int64_t oom_kills; /* cumulative count in this cgroup */
 };
 
-/* Reads the available resources.  The disk is the one that holds `folder`. */
-struct machine machine_read(const char *folder);
+/* Reads the available resources.  The disk is the one that holds `directory`. */
+struct machine machine_read(const char *dir);
 /* Returns true if the machine can provide `total` and keep a quarter of each resource in reserve
  * for starts, failovers and growth. */
 bool machine_has_capacity(const struct machine *self, struct resources total);

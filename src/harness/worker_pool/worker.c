@@ -1,7 +1,7 @@
 /* The parent and child sides of a worker process.
  *
  * A worker has its own launcher (program/launcher.h), whose guard removes the cluster and its
- * folder however the worker exits.  The kernel kills a worker whose parent has exited.
+ * directory however the worker exits.  The kernel kills a worker whose parent has exited.
  */
 #include "harness/worker_pool/worker.h"
 

@@ -166,8 +166,8 @@ static void stop_workers(struct cluster_pool *self) {
 
 /* A shortage is an unplanned fault in every cluster, so it voids all runs in progress. */
 static void check_resources(struct cluster_pool *self) {
-    const char *folder = programs_launcher.folder;
-    const struct machine now = machine_read(folder);
+    const char *dir = programs_launcher.dir;
+    const struct machine now = machine_read(dir);
     const int workers = count_workers(self);
     const char *amount =
         workers > 1 ? text_temp("for %d clusters in parallel (use --jobs to run fewer)", workers)
@@ -176,8 +176,8 @@ static void check_resources(struct cluster_pool *self) {
     if (now.free_disk_bytes < DISK_FLOOR_BYTES)
         self->err =
             err_describe(&self->info, ERR_WRITE,
-                         "the disk of %.*s is too full %s; set TMPDIR to use another folder",
-                         (int)(strrchr(folder, '/') - folder), folder, amount);
+                         "the disk of %.*s is too full %s; set TMPDIR to use another directory",
+                         (int)(strrchr(dir, '/') - dir), dir, amount);
     else if (now.free_memory_bytes < MEMORY_FLOOR_BYTES || now.oom_kills > self->machine.oom_kills)
         self->err =
             err_describe(&self->info, ERR_NO_MEMORY, "there is too little memory %s", amount);
@@ -258,7 +258,7 @@ static enum err open_pool(const struct campaign_limits *limits, void **out, stru
         return err_describe(info, ERR_NO_MEMORY, "out of memory");
 
     self->jobs = limits->jobs;
-    self->machine = machine_read(programs_launcher.folder);
+    self->machine = machine_read(programs_launcher.dir);
     *out = self;
     return ERR_NONE;
 }

@@ -1,5 +1,5 @@
-/* Assigns lines to nodes.  A node is named after its file or folder, or after the host or container
- * in the line prefix.  The message itself never determines the writer. */
+/* Assigns lines to nodes.  A node is named after its file or directory, or after the host or
+ * container in the line prefix.  The message itself never determines the writer. */
 #include "logs/analysis/writers.h"
 
 #include <stdlib.h>

@@ -115,7 +115,7 @@ struct facts {
     uint64_t lines; /* non-empty lines */
     uint64_t lines_without_time;
     uint64_t damaged;           /* lines that are truncated, too long or not text */
-    const char *const *skipped; /* files in a folder that are not logs */
+    const char *const *skipped; /* files in a directory that are not logs */
     size_t skipped_count;
     const char *skip_reason; /* for the first skipped file; follows its name in a message */
     size_t broken_count;     /* archives that could not be fully decompressed */

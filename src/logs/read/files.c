@@ -1,4 +1,5 @@
-/* Reads files, folders and standard input.  zstd is linked; gzip, xz and bzip2 run as programs. */
+/* Reads files, directories and standard input.  zstd is linked; gzip, xz and bzip2 run as programs.
+ */
 #include "logs/read/files.h"
 
 #include <dirent.h>
@@ -28,13 +29,13 @@
 #include "runtime/io/lines.h"
 
 /* The start of a trace file.  A trace reaches this reader only if it is compressed or inside a
- * folder. */
+ * directory. */
 #define TRACE_START "{\"type\":\"header\",\"v\":"
 
 /* Completes the message "waiting for ..." when a source is slow. */
 #define WAITING_FOR "more of a log, or its end"
 
-enum { CHUNK_BYTES = 32768, MAGIC_BYTES = 6, SNIFF_BYTES = 2048, FOLDER_DEPTH_MAX = 16 };
+enum { CHUNK_BYTES = 32768, MAGIC_BYTES = 6, SNIFF_BYTES = 2048, DIR_DEPTH_MAX = 16 };
 
 /* Limit on the decompression window, whose size the archive controls.  It is enough for `xz -9` and
  * `zstd -19`.  The windows of gzip and bzip2 are always small. */
@@ -103,7 +104,7 @@ static enum err reject_large_window(struct log_input *input, struct err_info *in
 
 /* Returns the rejection message if `head` is the start of a multi-file archive, otherwise NULL. */
 static const char *archive_rejection(struct slice head) {
-#define UNPACK_IT " archive: unpack it and name the folder"
+#define UNPACK_IT " archive: unpack it and name the directory"
     static const struct {
         size_t offset;
         const char *magic, *rejection;
@@ -378,7 +379,7 @@ enum err log_files_read_descriptor(struct log_reader *self, const char *path, in
     free(chunks);
 
     if (err != ERR_NONE) {
-        /* The rest of the folder is still read, so flush the buffers of a rejected input. */
+        /* The rest of the directory is still read, so flush the buffers of a rejected input. */
         struct err_info ignored;
         const bool has_failed = err == ERR_TRACE && log_input_end(input, &ignored) == ERR_NO_MEMORY;
         return has_failed ? logs_no_memory(info) : err;
@@ -412,7 +413,8 @@ static enum err read_file(struct log_reader *self, const char *path, struct err_
     return err;
 }
 
-/* ---- folders --------------------------------------------------------------------------------- */
+/* ---- directories
+ * --------------------------------------------------------------------------------- */
 
 /* Records that `path` is not a log, with the reason, for the report. */
 static enum err skip(struct log_reader *self, const char *path, const char *reason,
@@ -438,9 +440,9 @@ static int by_name(const struct dirent **a, const struct dirent **b) {
     return strcmp((*a)->d_name, (*b)->d_name);
 }
 
-/* Reads all logs under a folder recursively, in name order.  Skips other files. */
-static enum err read_folder(struct log_reader *self, const char *path, int depth,
-                            struct err_info *info) {
+/* Reads all logs under a directory recursively, in name order.  Skips other files. */
+static enum err read_dir(struct log_reader *self, const char *path, int depth,
+                         struct err_info *info) {
     struct dirent **entries;
     const int count = scandir(path, &entries, is_visible, by_name);
     if (count < 0)
@@ -459,17 +461,17 @@ static enum err read_folder(struct log_reader *self, const char *path, int depth
         if (err != ERR_NONE)
             continue;
 
-        /* Follow links to files, but not to folders. */
+        /* Follow links to files, but not to directories. */
         struct stat file;
         const bool exists = !inner.truncated && lstat(inner.data, &file) == 0;
         err = ERR_USAGE;
-        if (exists && S_ISDIR(file.st_mode) && depth < FOLDER_DEPTH_MAX)
-            err = read_folder(self, inner.data, depth + 1, info);
+        if (exists && S_ISDIR(file.st_mode) && depth < DIR_DEPTH_MAX)
+            err = read_dir(self, inner.data, depth + 1, info);
         else if (exists && is_regular_file(inner.data) &&
                  !has_extension(inner.data, OTHER_EXTENSIONS))
             err = read_file(self, inner.data, info);
         /* ERR_USAGE: the file was not read or cannot be opened.  ERR_TRACE: its input is already
-         * marked as rejected.  Neither stops the scan of the folder. */
+         * marked as rejected.  Neither stops the scan of the directory. */
         if (err == ERR_USAGE)
             err = skip(self, inner.data, "is not a log", info);
         if (err == ERR_TRACE)
@@ -489,10 +491,11 @@ enum err log_files_read(struct log_reader *self, const char *path, struct err_in
         return read_file(self, path, info);
 
     const size_t before = self->inputs.count;
-    const enum err err = read_folder(self, path, 0, info);
-    /* Each file that is read or skipped adds an input.  If none did, record the folder itself. */
+    const enum err err = read_dir(self, path, 0, info);
+    /* Each file that is read or skipped adds an input.  If none did, record the directory itself.
+     */
     if (err == ERR_NONE && self->inputs.count == before)
-        return skip(self, path, "is a folder without logs", info);
+        return skip(self, path, "is a directory without logs", info);
 
     return err;
 }

@@ -14,8 +14,8 @@ static const char *base_of(const char *path) {
     return slash != NULL && slash[1] != '\0' ? slash + 1 : path;
 }
 
-/* The folders of a path, with the final slash and without a leading "./". */
-static struct slice folder_of(const char *path) {
+/* The directories of a path, with the final slash and without a leading "./". */
+static struct slice dir_of(const char *path) {
     const char *base = base_of(path);
     while (text_starts_with(path, "./") && path < base)
         path += 2;
@@ -88,9 +88,9 @@ static struct slice plain_stem(const char *path) {
 
 /* The pod in the kubelet's NAMESPACE_POD_UID/CONTAINER/0.log, if the path has that form. */
 static struct slice pod_of(const char *path) {
-    const struct slice name = name_of(path), folder = folder_of(path);
-    /* The second-to-last folder. */
-    const struct slice pod = last_of(slice_between(folder.data, last_of(folder, '/').data), '/');
+    const struct slice name = name_of(path), dir = dir_of(path);
+    /* The second-to-last directory. */
+    const struct slice pod = last_of(slice_between(dir.data, last_of(dir, '/').data), '/');
     const char *first = memchr(pod.data, '_', pod.length),
                *last = memrchr(pod.data, '_', pod.length);
     /* The file's name must be a number, and the pod lies between two underscores. */
@@ -119,25 +119,26 @@ static bool are_in_series(struct slice a, struct slice b) {
     return slice_equal(a, b);
 }
 
-/* Returns true if the folders name the members, as in a/etcd.log b/etcd.log or a/0.log b/1.log, but
- * not in redis/A.log sentinel/A.log redis/B.log.  `stems` holds the plain_stem() of each path. */
-static bool named_by_folder(const char *const *paths, size_t count, const struct slice *stems) {
+/* Returns true if the directories name the members, as in a/etcd.log b/etcd.log or a/0.log b/1.log,
+ * but not in redis/A.log sentinel/A.log redis/B.log.  `stems` holds the plain_stem() of each path.
+ */
+static bool named_by_dir(const char *const *paths, size_t count, const struct slice *stems) {
     /* Limits the comparisons per path, to avoid quadratic time. */
     enum { COMPARED_MAX = 64 };
-    bool name_twice = false, all_numbers = true, several_folders = false, names_in_series = false,
-         folders_in_series = false;
+    bool name_twice = false, all_numbers = true, several_dirs = false, names_in_series = false,
+         dirs_in_series = false;
 
     for (size_t i = 0; i < count; i++) {
         all_numbers &= skip_digits(stems[i].data) == stems[i].data + stems[i].length;
         for (size_t j = 0; j < i && j < COMPARED_MAX; j++) {
-            const struct slice a = folder_of(paths[i]), b = folder_of(paths[j]);
+            const struct slice a = dir_of(paths[i]), b = dir_of(paths[j]);
             names_in_series |= are_in_series(stems[i], stems[j]);
             if (slice_equal(a, b))
                 continue;
 
-            several_folders = true;
+            several_dirs = true;
             name_twice |= text_equal(base_of(paths[i]), base_of(paths[j]));
-            folders_in_series |= are_in_series(last_of(a, '/'), last_of(b, '/'));
+            dirs_in_series |= are_in_series(last_of(a, '/'), last_of(b, '/'));
         }
     }
 
@@ -145,11 +146,11 @@ static bool named_by_folder(const char *const *paths, size_t count, const struct
     for (size_t i = 1; i < count; i++)
         one_name &= slice_equal(name_of(paths[i]), name_of(paths[0]));
     /* File names are useless if they are only numbers or all the same. */
-    if (several_folders && (all_numbers || (one_name && folders_in_series)))
+    if (several_dirs && (all_numbers || (one_name && dirs_in_series)))
         return true;
 
-    /* One name in two folders means two members, unless only the names look like a series. */
-    return name_twice && (folders_in_series || !names_in_series);
+    /* One name in two directories means two members, unless only the names look like a series. */
+    return name_twice && (dirs_in_series || !names_in_series);
 }
 
 /* Removes the leading components that all texts share.  There must be at least one text. */
@@ -176,13 +177,13 @@ void stems_find(const char *const *paths, size_t count, struct slice *out) {
         all_equal &= slice_equal(out[i], out[0]);
     }
 
-    if (named_by_folder(paths, count, out)) {
-        /* Use the folders, without the components that all start or end with. */
+    if (named_by_dir(paths, count, out)) {
+        /* Use the directories, without the components that all start or end with. */
         for (size_t i = 0; i < count; i++)
-            out[i] = folder_of(paths[i]);
+            out[i] = dir_of(paths[i]);
         strip_common_start(out, count, '/');
 
-        /* Each folder ends in a slash, which is the + 1.  At least one component is kept. */
+        /* Each directory ends in a slash, which is the + 1.  At least one component is kept. */
         for (bool same = true; same;) {
             const struct slice last = last_of(out[0], '/');
             for (size_t i = 0; i < count; i++)
@@ -191,7 +192,7 @@ void stems_find(const char *const *paths, size_t count, struct slice *out) {
                 out[i].length -= last.length + 1;
         }
 
-        /* Drop the final slash.  A path with no folder left is named after its file. */
+        /* Drop the final slash.  A path with no directory left is named after its file. */
         for (size_t i = 0; i < count; i++) {
             if (out[i].length > 1)
                 out[i].length--;
@@ -222,7 +223,7 @@ void stems_find(const char *const *paths, size_t count, struct slice *out) {
 }
 
 bool stems_same_rotation(const char *a, const char *b) {
-    return !text_equal(a, b) && slice_equal(folder_of(a), folder_of(b)) &&
+    return !text_equal(a, b) && slice_equal(dir_of(a), dir_of(b)) &&
            slice_equal(name_of(a), name_of(b));
 }
 

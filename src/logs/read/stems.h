@@ -8,7 +8,7 @@
 #include "logs/read/slice.h"
 
 /* Sets out[i] to the part of paths[i] that distinguishes it from the other paths, empty only for an
- * empty path.  Uses the file names if they differ enough, otherwise the folders. */
+ * empty path.  Uses the file names if they differ enough, otherwise the directories. */
 void stems_find(const char *const *paths, size_t count, struct slice *out);
 
 /* Returns true if `a` and `b` are different parts of one rotated log, such as a.log and

@@ -12,7 +12,7 @@ static struct text text_of(struct log_phrase *phrase) {
     return text_init(phrase->data, sizeof phrase->data);
 }
 
-static size_t shared_folder_bytes(const struct facts *facts) {
+static size_t shared_dir_bytes(const struct facts *facts) {
     const char *first = facts->logs[0].path;
     size_t bytes = strlen(first);
     for (size_t i = 0; i < facts->log_count; i++) {
@@ -50,7 +50,7 @@ struct log_formatter log_formatter_of(const struct analysis *analysis) {
         .analysis = analysis,
         .log = analysis->entries.data->log,
         .time_range = { TIME_NEVER, TIME_PAST },
-        .folder_bytes = shared_folder_bytes(analysis->facts),
+        .dir_bytes = shared_dir_bytes(analysis->facts),
         .domain_suffix = shared_domain_suffix(analysis),
     };
 
@@ -130,8 +130,7 @@ struct short_text log_format_interval(struct interval interval) {
 /* ---- names and locations ---- */
 
 const char *log_format_path(const struct log_formatter *self, const char *path) {
-    return strncmp(path, self->log->path, self->folder_bytes) == 0 ? path + self->folder_bytes
-                                                                   : path;
+    return strncmp(path, self->log->path, self->dir_bytes) == 0 ? path + self->dir_bytes : path;
 }
 
 struct log_phrase log_format_location(const struct log_formatter *self,

@@ -8,7 +8,7 @@ struct log_formatter {
     const struct analysis *analysis;
     const struct log *log;     /* a log on the common clock; all times are shown in its zone */
     struct span time_range;    /* of the entries that have a timestamp */
-    size_t folder_bytes;       /* length of the folder prefix that all paths share */
+    size_t dir_bytes;          /* length of the directory prefix that all paths share */
     const char *domain_suffix; /* shared by all host names that have a domain, or "" */
 };
 
@@ -32,7 +32,7 @@ struct short_text log_format_duration(int64_t length_us);
 /* Formats an interval no more precisely than its error allows. */
 struct short_text log_format_interval(struct interval interval);
 
-/* Returns `path` without the folder that all logs share. */
+/* Returns `path` without the directory that all logs share. */
 const char *log_format_path(const struct log_formatter *self, const char *path);
 /* Formats the file and line number: "a.log:7". */
 struct log_phrase log_format_location(const struct log_formatter *self,

@@ -101,14 +101,14 @@ enum err output_check_writable(const char *path, struct err_info *info) {
     return error == 0 ? ERR_NONE : output_error(path, ERR_WRITE, strerror(error), info);
 }
 
-enum err output_check_folder_writable(const char *path, struct err_info *info) {
+enum err output_check_dir_writable(const char *path, struct err_info *info) {
     struct text nearest = text_local(PATH_MAX);
     text_add(&nearest, path[0] == '/' ? "" : "./");
     text_add(&nearest, path);
     text_add(&nearest, "/");
     int error = nearest.truncated ? ENAMETOOLONG : ENOENT;
 
-    /* The nearest folder that exists decides.  With the final slash, a file gives ENOTDIR. */
+    /* The nearest directory that exists decides.  With the final slash, a file gives ENOTDIR. */
     for (size_t end = nearest.length; path[0] != '\0' && error == ENOENT && end > 0; end--) {
         nearest.data[end] = '\0';
         if (nearest.data[end - 1] == '/')
@@ -150,19 +150,20 @@ bool output_is_step_summary(const char *path) {
     return summary != NULL && summary[0] != '\0' && text_equal(path, summary);
 }
 
-/* Returns true if every folder in `path` is below the working directory and none is a symlink. */
+/* Returns true if every directory in `path` is below the working directory and none is a symlink.
+ */
 static bool is_below_working_directory(const char *path) {
     for (const char *name = path, *slash; (slash = strchr(name, '/')) != NULL; name = slash + 1) {
-        struct text folder = text_local(PATH_MAX);
+        struct text dir = text_local(PATH_MAX);
         struct stat status;
-        text_add_n(&folder, path, (size_t)(slash - path));
+        text_add_n(&dir, path, (size_t)(slash - path));
 
         /* An empty name means an absolute path, or two slashes in a row. */
         if (slash == name || text_starts_with(name, "../"))
             return false;
-        /* lstat() reports a symlink as a non-directory.  A missing folder passes here, and fails
+        /* lstat() reports a symlink as a non-directory.  A missing directory passes here, and fails
          * when the file is created. */
-        if (lstat(folder.data, &status) == 0 && !S_ISDIR(status.st_mode))
+        if (lstat(dir.data, &status) == 0 && !S_ISDIR(status.st_mode))
             return false;
     }
 
@@ -171,7 +172,7 @@ static bool is_below_working_directory(const char *path) {
 
 FILE *output_create(const char *path, bool is_confined, struct err_info *info) {
     const char *reason =
-        "a script writes only below the folder it was started in, and through no links";
+        "a script writes only below the directory it was started in, and through no links";
     if (!is_confined || is_below_working_directory(path)) {
         FILE *file = fopen(path, "wxe"); /* x: it fails on anything that exists, also on a link */
         if (file != NULL)

@@ -775,7 +775,7 @@ enum err host_prepare_disk(struct host *self, uint8_t node, struct err_info *inf
 
     free(program->stored);
     program->stored = NULL;
-    process_remove_folder(&program->process);
+    process_remove_dir(&program->process);
     if (process_has_files(&program->process))
         return err_describe(info, ERR_WRITE, "wipe: cannot remove all files in %s's $NODE_DIR",
                             node_name(node));

@@ -22,8 +22,9 @@
 extern char **environ;
 #endif
 
-/* The guard script.  $1 is the folder.  The input lines "+ PID" and "- PID" add and remove process
- * groups.  A process that has left its group is found by the folder in its environment; the line
+/* The guard script.  $1 is the directory.  The input lines "+ PID" and "- PID" add and remove
+ * process groups.  A process that has left its group is found by the directory in its environment;
+ * the line
  * "." skips that search.  A process inside exec() has no environment, hence the sleep.  The user's
  * PATH may not include the standard tools. */
 static char guard[] =
@@ -43,16 +44,16 @@ static char guard[] =
     "rm -rf \"$1\" || { chmod -R u+rwx \"$1\"; rm -rf \"$1\"; }\n";
 
 enum err launcher_open(struct launcher *self, const char *parent, struct err_info *info) {
-    const int length = snprintf(self->folder, sizeof self->folder, "%s/ringleader-XXXXXX", parent);
-    if ((size_t)length >= sizeof self->folder || mkdtemp(self->folder) == NULL) {
-        self->folder[0] = '\0';
-        return err_describe(info, ERR_WRITE, "cannot make a folder for the nodes in %s: %s", parent,
-                            strerror(errno));
+    const int length = snprintf(self->dir, sizeof self->dir, "%s/ringleader-XXXXXX", parent);
+    if ((size_t)length >= sizeof self->dir || mkdtemp(self->dir) == NULL) {
+        self->dir[0] = '\0';
+        return err_describe(info, ERR_WRITE, "cannot make a directory for the nodes in %s: %s",
+                            parent, strerror(errno));
     }
 
-    /* "ringleader" is the script's $0, and the folder its $1. */
+    /* "ringleader" is the script's $0, and the directory its $1. */
     char *const arguments[] = { (char[]){ "sh" },         (char[]){ "-c" }, guard,
-                                (char[]){ "ringleader" }, self->folder,     NULL };
+                                (char[]){ "ringleader" }, self->dir,        NULL };
     int fds[2];
     const bool piped = sys_pipe(fds);
     /* The guard reads our pipe, and has its own process group, so that Ctrl-C does not reach it.
@@ -65,8 +66,8 @@ enum err launcher_open(struct launcher *self, const char *parent, struct err_inf
     self->guard_in = fds[1];
     if (error != 0) {
         sys_close(&self->guard_in);
-        (void)rmdir(self->folder);
-        self->folder[0] = '\0';
+        (void)rmdir(self->dir);
+        self->dir[0] = '\0';
         const char *message =
             piped ? "cannot start a process" : "no file descriptor left for the nodes' programs";
         return err_describe(info, piped ? ERR_NO_THREAD : ERR_NO_FD, "%s: %s", message,
@@ -118,7 +119,7 @@ static bool kill_orphans(const struct launcher *self) {
 }
 
 bool launcher_close(struct launcher *self) {
-    if (self->folder[0] == '\0')
+    if (self->dir[0] == '\0')
         return true;
 
     /* Orphans become our children.  If the guard is the only one, it need not search /proc. */
@@ -134,13 +135,13 @@ bool launcher_close(struct launcher *self) {
 
     close(self->guard_in);
     const pid_t reaped = process_wait(self->guard, NULL, PROCESS_EXIT_TIMEOUT_S * NS_PER_S);
-    self->folder[0] = '\0';
+    self->dir[0] = '\0';
     return kill_orphans(self) && reaped != 0;
 }
 
 void launcher_disown(struct launcher *self) {
-    if (self->folder[0] != '\0')
+    if (self->dir[0] != '\0')
         sys_close(&self->guard_in);
-    memcpy(self->parent_folder, self->folder, sizeof self->folder);
-    self->folder[0] = '\0';
+    memcpy(self->parent_dir, self->dir, sizeof self->dir);
+    self->dir[0] = '\0';
 }

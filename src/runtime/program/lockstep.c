@@ -365,7 +365,7 @@ static bool begin_incarnation(struct lockstep *self, uint8_t node) {
     struct network *network = &host->sim.network;
     process_kill(&self->shadow[node]);
     if (network->node[node].is_wiped)
-        process_remove_folder(&self->shadow[node]);
+        process_remove_dir(&self->shadow[node]);
     if (network->err == ERR_NONE)
         network->err = host_prepare_disk(host, node, &network->info);
 

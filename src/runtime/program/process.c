@@ -1,6 +1,6 @@
 /* Child processes with line I/O.  Each runs in a shell, in its own process group, with non-blocking
  * pipes for stdin and stdout.  Its $NODE_DIR and its log (the stderr file) are in the launcher's
- * folder. */
+ * directory. */
 #include "runtime/program/process.h"
 
 #include <ctype.h>
@@ -157,10 +157,10 @@ struct path {
     char at[300];
 };
 
-/* Returns the path of the process's folder (with the suffix "") or of its log (with ".log"). */
+/* Returns the path of the process's directory (with the suffix "") or of its log (with ".log"). */
 static struct path path_of(const struct process *self, const char *suffix) {
     struct path path;
-    snprintf(path.at, sizeof path.at, "%s/%u%s", self->launcher->folder, self->folder, suffix);
+    snprintf(path.at, sizeof path.at, "%s/%u%s", self->launcher->dir, self->dir, suffix);
     return path;
 }
 
@@ -177,7 +177,7 @@ static int64_t log_size(const struct process *self) {
 bool process_set_persistent_log(struct process *self, struct launcher *launcher, const char *path) {
     REQUIRE(self->launcher == NULL);
     *self = (struct process){ .launcher = launcher,
-                              .folder = ++launcher->folder_count,
+                              .dir = ++launcher->dir_count,
                               .in = -1,
                               .out = -1,
                               .has_persistent_log = true };
@@ -195,18 +195,18 @@ bool process_trim_log(struct process *self) {
 }
 
 bool process_has_files(const struct process *self) {
-    DIR *folder = self->launcher != NULL ? opendir(path_of(self, "").at) : NULL;
+    DIR *dir = self->launcher != NULL ? opendir(path_of(self, "").at) : NULL;
     int entries = 0;
-    if (folder == NULL)
+    if (dir == NULL)
         return false;
 
-    while (entries <= 2 && readdir(folder) != NULL)
+    while (entries <= 2 && readdir(dir) != NULL)
         entries++;
-    closedir(folder);
+    closedir(dir);
     return entries > 2; /* . and .. */
 }
 
-/* nftw() callback: removes a file or an empty folder, ignoring errors. */
+/* nftw() callback: removes a file or an empty directory, ignoring errors. */
 static int remove_file(const char *path, const struct stat *status, int type, struct FTW *walk) {
     (void)status;
     (void)type;
@@ -215,27 +215,27 @@ static int remove_file(const char *path, const struct stat *status, int type, st
     return 0;
 }
 
-/* Follow no links, stay on one file system, and limit the number of open folders. */
-enum { WALK_FLAGS = FTW_PHYS | FTW_MOUNT, WALK_FOLDERS = 16 };
+/* Follow no links, stay on one file system, and limit the number of open directories. */
+enum { WALK_FLAGS = FTW_PHYS | FTW_MOUNT, WALK_DIRS = 16 };
 
-/* nftw() callback: restores the owner's permissions on a folder, and descends into one that nftw()
- * could not read. */
-static int unlock_folder(const char *path, const struct stat *status, int type, struct FTW *walk) {
+/* nftw() callback: restores the owner's permissions on a directory, and descends into one that
+ * nftw() could not read. */
+static int unlock_dir(const char *path, const struct stat *status, int type, struct FTW *walk) {
     (void)walk;
     if ((type != FTW_D && type != FTW_DNR) || (status->st_mode & S_IRWXU) == S_IRWXU)
         return 0;
 
     if (chmod(path, S_IRWXU) == 0 && type == FTW_DNR)
-        (void)nftw(path, unlock_folder, WALK_FOLDERS, WALK_FLAGS);
+        (void)nftw(path, unlock_dir, WALK_DIRS, WALK_FLAGS);
     return 0;
 }
 
-void process_remove_folder(const struct process *self) {
+void process_remove_dir(const struct process *self) {
     if (self->launcher == NULL)
         return;
 
-    (void)nftw(path_of(self, "").at, unlock_folder, WALK_FOLDERS, WALK_FLAGS);
-    (void)nftw(path_of(self, "").at, remove_file, WALK_FOLDERS, WALK_FLAGS | FTW_DEPTH);
+    (void)nftw(path_of(self, "").at, unlock_dir, WALK_DIRS, WALK_FLAGS);
+    (void)nftw(path_of(self, "").at, remove_file, WALK_DIRS, WALK_FLAGS | FTW_DEPTH);
 }
 
 /* ---- start and end ------------------------------------------------------------------ */
@@ -246,15 +246,15 @@ static void notify_guard(const struct process *self, char change) {
     (void)!write(self->launcher->guard_in, line.data, strlen(line.data));
 }
 
-/* Makes the process's folder, and runs the command in a shell with `in` and `out` as its stdin
+/* Makes the process's directory, and runs the command in a shell with `in` and `out` as its stdin
  * and stdout.  Sets self->pid.  Returns 0 or an errno. */
 static int spawn_program(struct process *self, const char *command, int in, int out) {
-    const struct path folder = path_of(self, "");
-    char line[4096], node_dir[sizeof folder + sizeof "NODE_DIR="];
+    const struct path dir = path_of(self, "");
+    char line[4096], node_dir[sizeof dir + sizeof "NODE_DIR="];
     char *const arguments[] = { (char[]){ "sh" }, (char[]){ "-c" }, line, NULL };
     text_copy(line, sizeof line, command);
-    snprintf(node_dir, sizeof node_dir, "NODE_DIR=%s", folder.at);
-    if (mkdir(folder.at, 0700) != 0 && errno != EEXIST)
+    snprintf(node_dir, sizeof node_dir, "NODE_DIR=%s", dir.at);
+    if (mkdir(dir.at, 0700) != 0 && errno != EEXIST)
         return errno;
 
     /* The inherited environment, then self->variables, which override it in the shell. */
@@ -288,8 +288,8 @@ enum err process_start(struct process *self, struct launcher *launcher, const ch
     REQUIRE(self->pid == 0);
 
     self->launcher = launcher;
-    if (self->folder == 0)
-        self->folder = ++launcher->folder_count;
+    if (self->dir == 0)
+        self->dir = ++launcher->dir_count;
     self->input.begin = 0;
     self->input.end = 0;
     self->output.begin = 0;

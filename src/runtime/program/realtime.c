@@ -478,9 +478,9 @@ static void kill_nodes(struct realtime *self, struct node_set nodes) {
         if (process->pid != 0)
             (void)kill(-process->pid, SIGKILL);
         killed[id] = *process;
-        /* The next incarnation uses the same folder, and so the same files. */
+        /* The next incarnation uses the same directory, and so the same files. */
         *process = (struct process){
-            .launcher = killed[id].launcher, .folder = killed[id].folder, .in = -1, .out = -1
+            .launcher = killed[id].launcher, .dir = killed[id].dir, .in = -1, .out = -1
         };
     }
 

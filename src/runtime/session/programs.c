@@ -29,7 +29,7 @@
 
 struct launcher programs_launcher;
 
-/* Protects opening the launcher, and its folder. */
+/* Protects opening the launcher, and its directory. */
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 static struct {
     atomic_bool by_seed; /* check the runs with `seed`, instead of the first run */
@@ -46,19 +46,19 @@ static bool is_executable(const char *path) {
 }
 
 bool programs_on_path(const char *word) {
-    /* An empty entry means the current folder. */
-    const char *folder = getenv("PATH");
-    if (folder == NULL)
+    /* An empty entry means the current directory. */
+    const char *dir = getenv("PATH");
+    if (dir == NULL)
         return true; /* the shell has a default */
-    while (*folder != '\0') {
+    while (*dir != '\0') {
         char path[2 * PATH_MAX];
-        const int length = (int)strcspn(folder, ":");
+        const int length = (int)strcspn(dir, ":");
         const int written =
-            snprintf(path, sizeof path, "%.*s/%s", length, length > 0 ? folder : ".", word);
+            snprintf(path, sizeof path, "%.*s/%s", length, length > 0 ? dir : ".", word);
         if (written < (int)sizeof path && is_executable(path))
             return true;
 
-        folder += length + (folder[length] == ':');
+        dir += length + (dir[length] == ':');
     }
 
     return false;
@@ -188,7 +188,7 @@ enum err programs_find(const char *command, struct err_info *info) {
 
     if (access(word, F_OK) == 0)
         return err_describe(info, ERR_USAGE,
-                            "there is no program `%s`; the file in this folder is `./%s`", word,
+                            "there is no program `%s`; the file in this directory is `./%s`", word,
                             word);
 
     /* The nearest may be the word itself, if a catalog has it. */
@@ -227,14 +227,14 @@ bool programs_assume_idle_machine(void) {
 }
 
 enum err programs_open(struct err_info *info) {
-    const char *folder = getenv("TMPDIR");
+    const char *dir = getenv("TMPDIR");
     enum err err = ERR_NONE;
-    if (folder == NULL || folder[0] != '/')
-        folder = "/tmp";
+    if (dir == NULL || dir[0] != '/')
+        dir = "/tmp";
     ENSURE(pthread_mutex_lock(&lock) == 0);
-    if (programs_launcher.folder[0] == '\0') {
+    if (programs_launcher.dir[0] == '\0') {
         programs_launcher.assumes_idle_machine = programs_assume_idle_machine();
-        err = launcher_open(&programs_launcher, folder, info);
+        err = launcher_open(&programs_launcher, dir, info);
     }
 
     ENSURE(pthread_mutex_unlock(&lock) == 0);
@@ -251,7 +251,7 @@ void programs_close(void) {
 
 enum err programs_unpack(const struct builtin *file, const char *suffix, struct text *path,
                          struct err_info *info) {
-    text_add(path, programs_launcher.folder);
+    text_add(path, programs_launcher.dir);
     text_addf(path, "/%s%s", file->name, suffix);
     ENSURE(pthread_mutex_lock(&lock) == 0);
     bool written = access(path->data, F_OK) == 0;
@@ -291,7 +291,7 @@ enum err programs_prepare(const struct trace_header *header, char *command, stru
         return ERR_NONE;
     }
 
-    const char *folder = programs_launcher.folder, *name = program->name;
+    const char *dir = programs_launcher.dir, *name = program->name;
     /* The command starts with the example's name.  In the shell commands below, each compiler
      * writes to a file named after its shell's pid ($$), so that no node runs a half-written
      * program.  -S skips Python's import of `site`. */
@@ -300,13 +300,13 @@ enum err programs_prepare(const struct trace_header *header, char *command, stru
         snprintf(command, PROGRAM_COMMAND_BYTES,
                  "cd '%s' && { test -x '%s' || { cc -std=c11 -o $$ '%s.c' && mv $$ '%s'; }; } "
                  "&& exec './%s'%s",
-                 folder, name, name, name, name, arguments);
+                 dir, name, name, name, name, arguments);
     } else { /* `python3` may be a slow wrapper, as with pyenv, so the first node resolves it */
         snprintf(command, PROGRAM_COMMAND_BYTES,
                  "p='%s/python3'; test -x \"$p\" || ln -s \"$(python3 -Sc 'import sys; "
                  "print(sys.executable)')\" \"$p\" 2> /dev/null; test -x \"$p\" || p=python3; "
                  "exec \"$p\" -S '%s/%s.py'%s",
-                 folder, folder, name, arguments);
+                 dir, dir, name, arguments);
     }
 
     struct text path = text_local(300);

@@ -178,7 +178,7 @@ static struct scenario *parse(const char *bytes, size_t length, struct diagnosti
     if (scenario == NULL)
         return NULL;
 
-    /* Its name is that of its file, without the folder and ".ring". */
+    /* Its name is that of its file, without the directory and ".ring". */
     struct text name = text_local(NAME_BYTES);
     const char *slash = strrchr(diagnostics->source, '/');
     const char *base = slash != NULL ? slash + 1 : diagnostics->source, *end = strrchr(base, '.');

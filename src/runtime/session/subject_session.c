@@ -36,8 +36,8 @@ enum err subject_reject_simulation(const struct subject *subject, struct err_inf
                         "`survey` and `test`");
 }
 
-enum err log_folder_open(struct log_folder logs, const char *run, struct trace_header *header,
-                         struct err_info *info) {
+enum err log_dir_open(struct log_dir logs, const char *run, struct trace_header *header,
+                      struct err_info *info) {
     const struct subject_session *subject = subject_session_of(header->subject);
     if (logs.path == NULL)
         return ERR_NONE;

@@ -86,7 +86,7 @@ enum err trace_source_adopt(struct trace_source *self, struct lines file, struct
     return err;
 }
 
-static bool is_folder(const char *path) {
+static bool is_dir(const char *path) {
     struct stat status;
     return stat(path, &status) == 0 && S_ISDIR(status.st_mode);
 }
@@ -96,7 +96,7 @@ enum err trace_source_open(struct trace_source *self, const char *path, struct e
     struct lines file;
     enum file_type type;
     enum err err = file_type_peek(&file, path, &type, info);
-    if (type == FILE_TYPE_OTHER || type == FILE_TYPE_RESULTS || is_folder(path))
+    if (type == FILE_TYPE_OTHER || type == FILE_TYPE_RESULTS || is_dir(path))
         err = err_describe(
             info, ERR_TRACE,
             "%.200s is not a trace; logs and results are read by `ringleader explain`", file.path);

@@ -250,15 +250,15 @@ static void read_thread(struct cpu_meter *self, struct metered_thread *before, i
 static void read_new_threads(struct cpu_meter *self, int64_t elapsed_ns, struct visit *out) {
     char path[40];
     snprintf(path, sizeof path, "/proc/%ld/task", out->process);
-    DIR *folder = opendir(path);
-    if (folder == NULL)
+    DIR *dir = opendir(path);
+    if (dir == NULL)
         return;
 
     /* Caching descriptors pays off for this process's many descendants.  Other meters are seldom
      * read. */
     const bool keeps_open = self->process == getpid() && out->process != self->process;
     const size_t known = thread_count(&self->threads) - out->first;
-    for (const struct dirent *entry; (entry = readdir(folder)) != NULL;) {
+    for (const struct dirent *entry; (entry = readdir(dir)) != NULL;) {
         const long id = strtol(entry->d_name, NULL, 10);
         struct metered_thread thread = { .files = thread_files_init(out->process, id, keeps_open) };
         const bool is_known = known > 0 && bsearch(&thread, thread_at(&self->threads, out->first),
@@ -267,7 +267,7 @@ static void read_new_threads(struct cpu_meter *self, int64_t elapsed_ns, struct 
             read_thread(self, &thread, elapsed_ns, out);
     }
 
-    closedir(folder);
+    closedir(dir);
 }
 
 /* Returns zeroes if the thread's process is gone. */

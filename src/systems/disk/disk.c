@@ -1,8 +1,8 @@
 /* Injects disk faults into any program, without root.  The kernel notifies the listener of each
  * fsync(), write() and the like (seccomp_unotify(2), Linux 5.7), which replies immediately, later,
  * or with an error.  Writes are delayed only while the disk hangs, and only for files in the node's
- * folder: on a real file system they would soon block too, and they are what stops MongoDB.  A full
- * disk is handled in full.c. */
+ * directory: on a real file system they would soon block too, and they are what stops MongoDB.  A
+ * full disk is handled in full.c. */
 #include "systems/disk/disk.h"
 
 #include "core/base/macros.h"
@@ -89,7 +89,8 @@ static void reply(struct disk *self, uint64_t id, int error) {
 }
 
 /* Returns true if the fault applies to this system call.  All faults apply to fsync() and the like.
- * A write is affected only while the disk hangs, and only if its file is in the node's folder. */
+ * A write is affected only while the disk hangs, and only if its file is in the node's directory.
+ */
 static bool is_affected(const struct disk *self, const struct seccomp_notif *call) {
     char link[64];
     int index = 0;
@@ -101,12 +102,12 @@ static bool is_affected(const struct disk *self, const struct seccomp_notif *cal
         return false;
 
     snprintf(link, sizeof link, "/proc/%u/fd/%d", call->pid, (int)call->data.args[0]);
-    return full_disk_contains(self->folder, link);
+    return full_disk_contains(self->dir, link);
 }
 
 /* Replies to a system call as a full disk would. */
 static void reply_when_full(struct disk *self, const struct seccomp_notif *call) {
-    const enum full_disk_decision decision = full_disk_decide(self->folder, self->volume, call);
+    const enum full_disk_decision decision = full_disk_decide(self->dir, self->volume, call);
     if (decision == FULL_DISK_ACCESS_DENIED && !self->is_denial_reported)
         sandbox_io_report("error ",
                           "has a disk that cannot be made full: this machine does not allow "

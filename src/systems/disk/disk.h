@@ -11,11 +11,11 @@
 
 enum { DISK_CALLS_MAX = 1024 };
 
-/* Set `listener` and `folder`, and zero the rest. */
+/* Set `listener` and `directory`, and zero the rest. */
 struct disk {
     int listener;                   /* -1: none */
     int64_t delay_us;               /* per call, or TIME_NEVER (hangs), DISK_FAILS or DISK_FULL */
-    const char *folder;             /* the node's folder, from realpath(); borrowed */
+    const char *dir;                /* the node's directory, from realpath(); borrowed */
     char volume[SEARCH_TEXT_BYTES]; /* DISK_FULL: as for full_disk_decide() */
     int count;                      /* calls being delayed; further ones wait in the kernel */
     struct disk_call {

@@ -1,7 +1,7 @@
 /* Decides which system calls fail on a full disk.  The caller is the thread that is blocked in the
  * call.  Its files are accessed through /proc, and its memory with process_vm_readv(2).
  *
- * An invalid call, such as one with a bad address or a missing folder, is continued, so that the
+ * An invalid call, such as one with a bad address or a missing directory, is continued, so that the
  * kernel returns the proper error.
  */
 #include "systems/disk/full.h"
@@ -38,7 +38,7 @@ enum action {
 static const struct disk_syscall {
     int number;
     enum action action;
-    uint8_t fd; /* the file, or the folder in which a relative path begins */
+    uint8_t fd; /* the file, or the directory in which a relative path begins */
     uint8_t path, size, detail;
 } syscalls[] = {
     { SYS_write, WRITES, .fd = 1, .size = 3 },
@@ -73,7 +73,7 @@ enum { OPEN_UNNAMED = O_TMPFILE & ~O_DIRECTORY };
 
 /* A call that is being decided on. */
 struct intercepted_call {
-    const char *folder, *volume;
+    const char *dir, *volume;
     const char *new_name; /* name of the file that the call would create, or "" */
     const struct seccomp_notif *call;
     const struct disk_syscall *syscall;
@@ -153,23 +153,23 @@ static bool locate(struct intercepted_call *self, char out[static PATH_MAX]) {
     return snprintf(out, PATH_MAX, "/proc/%u/fd/%d/%s", pid, fd, path) < PATH_MAX;
 }
 
-bool full_disk_contains(const char *folder, const char *link) {
-    const size_t length = strlen(folder);
+bool full_disk_contains(const char *dir, const char *link) {
+    const size_t length = strlen(dir);
     char path[PATH_MAX];
     const ssize_t found = readlink(link, path, sizeof path);
-    return found >= (ssize_t)length && memcmp(path, folder, length) == 0 &&
+    return found >= (ssize_t)length && memcmp(path, dir, length) == 0 &&
            (found == (ssize_t)length || path[length] == '/');
 }
 
-/* Returns true if the link's target, relative to the folder, contains the volume string. */
+/* Returns true if the link's target, relative to the directory, contains the volume string. */
 static bool is_on_volume(const struct intercepted_call *self, const char *link) {
     char path[PATH_MAX + NAME_MAX + 2];
     const ssize_t length = readlink(link, path, PATH_MAX);
-    if (length < (ssize_t)strlen(self->folder))
+    if (length < (ssize_t)strlen(self->dir))
         return false;
 
     snprintf(path + length, sizeof path - (size_t)length, "/%s", self->new_name);
-    return strstr(path + strlen(self->folder), self->volume) != NULL;
+    return strstr(path + strlen(self->dir), self->volume) != NULL;
 }
 
 /* Returns true if `path` exists and is on the disk. */
@@ -182,7 +182,7 @@ static bool is_on_disk(struct intercepted_call *self, const char *path) {
     }
 
     snprintf(link, sizeof link, "/proc/self/fd/%d", fd);
-    const bool is_contained = full_disk_contains(self->folder, link) && is_on_volume(self, link);
+    const bool is_contained = full_disk_contains(self->dir, link) && is_on_volume(self, link);
     close(fd);
     return is_contained;
 }
@@ -331,11 +331,9 @@ static enum full_disk_decision decide(struct intercepted_call *self, char *path)
     }
 }
 
-enum full_disk_decision full_disk_decide(const char *folder, const char *volume,
+enum full_disk_decision full_disk_decide(const char *dir, const char *volume,
                                          const struct seccomp_notif *call) {
-    struct intercepted_call self = {
-        .folder = folder, .volume = volume, .new_name = "", .call = call
-    };
+    struct intercepted_call self = { .dir = dir, .volume = volume, .new_name = "", .call = call };
     char path[PATH_MAX];
     for (size_t i = 0; i < COUNT_OF(syscalls); i++) {
         if (syscalls[i].number == call->data.nr)

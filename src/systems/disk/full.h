@@ -1,9 +1,9 @@
 /* Decides how a full disk affects an intercepted system call.  Linux only.
  *
- * The disk consists of one folder.  Anything that needs new space in it fails: a write beyond the
- * end of a file or into a hole, fallocate(), and a new file, folder or link.  statfs() reports no
- * free blocks.  Everything else works, such as overwriting, fsync(), truncating, renaming and
- * deleting.
+ * The disk consists of one directory.  Anything that needs new space in it fails: a write beyond
+ * the end of a file or into a hole, fallocate(), and a new file, directory or link.  statfs()
+ * reports no free blocks.  Everything else works, such as overwriting, fsync(), truncating,
+ * renaming and deleting.
  */
 #pragma once
 
@@ -26,11 +26,11 @@ enum { FULL_DISK_FILTER_MAX = 64 };
  * returns its number of instructions.  That code expects the call's number in the accumulator, and
  * leaves it there. */
 size_t full_disk_filter(struct sock_filter code[static FULL_DISK_FILTER_MAX]);
-/* Decides on a call whose caller is blocked in it.  `folder` is from realpath(), and /proc must be
- * that of this PID namespace.  Only files whose path within the folder contains `volume` are on the
- * disk; "" matches all. */
-enum full_disk_decision full_disk_decide(const char *folder, const char *volume,
+/* Decides on a call whose caller is blocked in it.  `directory` is from realpath(), and /proc must
+ * be that of this PID namespace.  Only files whose path within the directory contains `volume` are
+ * on the disk; "" matches all. */
+enum full_disk_decision full_disk_decide(const char *dir, const char *volume,
                                          const struct seccomp_notif *call);
-/* Returns true if the /proc symlink `link` points to `folder` or into it. */
-bool full_disk_contains(const char *folder, const char *link);
+/* Returns true if the /proc symlink `link` points to `directory` or into it. */
+bool full_disk_contains(const char *dir, const char *link);
 #endif

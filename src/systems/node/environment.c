@@ -123,7 +123,7 @@ static void add_run_variables(const struct trace_header *header, const char *sha
                               struct text *out) {
     const struct system_setup *setup = system_setup(header);
     environment_add(out, "SHARED_DIR", shared);
-    environment_add(out, "RINGLEADER_LOGS", setup->log_folder);
+    environment_add(out, "RINGLEADER_LOGS", setup->log_dir);
     environment_add(out, "TIMEOUTS", setup->timeouts);
     environment_add(out, MEMBER_SECRETS_VARIABLE, redact_list());
     environment_add(out, "TMPDIR", "/run");

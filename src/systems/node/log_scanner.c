@@ -55,8 +55,8 @@ void log_scanner_find_files(struct log_scanner *self) {
         add_log(&self->node[node], output.data);
     }
 
-    const char *folder = system_setup(header)->log_folder;
-    DIR *entries = folder[0] != '\0' ? opendir(folder) : NULL;
+    const char *dir = system_setup(header)->log_dir;
+    DIR *entries = dir[0] != '\0' ? opendir(dir) : NULL;
     if (entries == NULL)
         return;
 
@@ -67,7 +67,7 @@ void log_scanner_find_files(struct log_scanner *self) {
                 continue;
 
             char path[LOG_PATH_BYTES];
-            snprintf(path, sizeof path, "%s/%s", folder, entry->d_name);
+            snprintf(path, sizeof path, "%s/%s", dir, entry->d_name);
             add_log(&self->node[node], path);
         }
     }

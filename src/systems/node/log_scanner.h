@@ -1,6 +1,6 @@
 /* Implements `search-log` (systems/subject/trace/log_search.h) on the nodes' log files.
  *
- * A node's logs are its own output and every file NODE.*.log in the log folder.  log_follower.h
+ * A node's logs are its own output and every file NODE.*.log in the log directory.  log_follower.h
  * shares this list.  All calls need the cluster's lock.
  */
 #pragma once

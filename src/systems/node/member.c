@@ -116,7 +116,7 @@ struct member_process {
     bool is_lookup_pending;
     bool has_supervisor; /* JOB_START runs the supervisor instead of the service (supervisor.h) */
     struct supervisor_commands supervised;
-    bool unlocks_folder[JOB_COUNT]; /* only this job may write to the current folder */
+    bool unlocks_dir[JOB_COUNT]; /* only this job may write to the current directory */
 
     bool reads_output; /* the output of JOB_START is read through `output` */
 
@@ -183,8 +183,8 @@ static void start_job(struct member_process *self, enum member_job kind) {
 
     if (pid == 0) {
         (void)setsid();
-        if (self->unlocks_folder[kind])
-            mounts_unlock_current_folder_privately();
+        if (self->unlocks_dir[kind])
+            mounts_unlock_current_dir_privately();
 
         /* The service sends us its disk listener.  All its output goes to its log. */
         if (kind == JOB_START) {
@@ -785,13 +785,13 @@ static _Noreturn void serve_app(struct member_process *self) {
     }
 }
 
-/* Sets up the sandbox's mounts.  User-supplied commands may write to the current folder, except for
- * a server run with a configuration file, whose relative paths would point there. */
-static void mount_files(struct member_process *self, const char *folder, FILE *sockets) {
+/* Sets up the sandbox's mounts.  User-supplied commands may write to the current directory, except
+ * for a server run with a configuration file, whose relative paths would point there. */
+static void mount_files(struct member_process *self, const char *dir, FILE *sockets) {
     const char *logs = getenv("RINGLEADER_LOGS"), *config_files = getenv("CONFIG_FILES");
-    const struct mounts_plan plan = { folder, logs != NULL ? logs : "",
+    const struct mounts_plan plan = { dir, logs != NULL ? logs : "",
                                       config_files != NULL && config_files[0] != '\0', sockets,
-                                      .parent_folder = pop_variable(MEMBER_PARENT_VARIABLE) };
+                                      .parent_dir = pop_variable(MEMBER_PARENT_VARIABLE) };
     struct err_info info;
     if (!mounts_setup(&plan, &info))
         sandbox_io_fail("", info.text);
@@ -799,12 +799,12 @@ static void mount_files(struct member_process *self, const char *folder, FILE *s
     const char *user_jobs = pop_variable(MEMBER_USER_JOBS_VARIABLE);
     if (strstr(user_jobs, MEMBER_USER_INSTANCE) != NULL ||
         (strstr(user_jobs, member_job_variables[JOB_START]) != NULL && !plan.has_config)) {
-        mounts_unlock_current_folder();
+        mounts_unlock_current_dir();
         return;
     }
 
     for (int i = JOB_STATE; i < JOB_COUNT; i++)
-        self->unlocks_folder[i] = strstr(user_jobs, member_job_variables[i]) != NULL;
+        self->unlocks_dir[i] = strstr(user_jobs, member_job_variables[i]) != NULL;
 }
 
 void member_main(void) {
@@ -813,7 +813,7 @@ void member_main(void) {
         .disk = { .listener = -1 },
     };
 
-    const char *name = pop_variable(MEMBER_SELF_VARIABLE), *folder = getenv("RINGLEADER_DIR");
+    const char *name = pop_variable(MEMBER_SELF_VARIABLE), *dir = getenv("RINGLEADER_DIR");
     const uint8_t nodes = (uint8_t)strtoul(pop_variable(MEMBER_NODES_VARIABLE), NULL, 10);
     struct err_info info;
     if (!member_clock_prepare(&self.clock, pop_variable(MEMBER_CLOCK_VARIABLE), &info))
@@ -837,10 +837,10 @@ void member_main(void) {
 
     const bool as_root = pop_variable(MEMBER_ROOT_VARIABLE)[0] != '\0';
     const char *node_dir = getenv("NODE_DIR");
-    self.disk.folder = node_dir != NULL ? realpath(node_dir, NULL) : NULL;
+    self.disk.dir = node_dir != NULL ? realpath(node_dir, NULL) : NULL;
     const bool is_external = text_equal(name, EXTERNAL_CLIENT_NAME);
     self.is_app = text_equal(name, APP_NAME);
-    if (name[0] == '\0' || self.disk.folder == NULL || nodes == 0 || folder == NULL ||
+    if (name[0] == '\0' || self.disk.dir == NULL || nodes == 0 || dir == NULL ||
         (!self.is_app && self.job[is_external ? JOB_WRITE : JOB_START].command == NULL))
         sandbox_io_fail("ringleader: ", MEMBER_ARGUMENT " is for ringleader itself");
 
@@ -866,7 +866,7 @@ void member_main(void) {
         sandbox_io_fail("", "no sandbox"); /* kill(-1) must not reach other processes */
     /* Die with the parent.  The exit of PID 1 kills the whole sandbox. */
     (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
-    mount_files(&self, folder, sockets);
+    mount_files(&self, dir, sockets);
     if (!sandbox_set_host_names(node, nodes, pop_variable(MEMBER_NAMES_VARIABLE)))
         sandbox_io_fail("cannot give a node its own host name and /etc/hosts: ", strerror(errno));
     if (!member_clock_begin(&self.clock, &info))

@@ -66,9 +66,9 @@ enum err members_open_exec_pipe(struct members *self, struct err_info *info) {
 enum err members_make_shared(struct members *self, struct err_info *info) {
     struct launcher *launcher = self->host->launcher;
 
-    /* `started` counts the launcher's processes, and so gives each run another folder. */
-    snprintf(self->shared, sizeof self->shared, "%s/shared-%u", launcher->folder,
-             atomic_load(&launcher->folder_count));
+    /* `started` counts the launcher's processes, and so gives each run another directory. */
+    snprintf(self->shared, sizeof self->shared, "%s/shared-%u", launcher->dir,
+             atomic_load(&launcher->dir_count));
     if (mkdir(self->shared, 0700) != 0)
         return err_describe(info, ERR_WRITE, "cannot make %s: %s", self->shared, strerror(errno));
 
@@ -76,14 +76,14 @@ enum err members_make_shared(struct members *self, struct err_info *info) {
 }
 
 enum err members_save_logs(struct members *self, struct err_info *info) {
-    const char *logs = self->setup->log_folder;
+    const char *logs = self->setup->log_dir;
     for (uint8_t id = 0; logs[0] != '\0' && id < SANDBOXES_MAX; id++) {
         /* With several application processes, the sandbox opens a log for each. */
         const bool is_app = id == EXTERNAL_APP && self->setup->app_count == 1;
         if (id >= self->nodes && !is_app)
             continue;
 
-        char path[sizeof self->setup->log_folder + 16];
+        char path[sizeof self->setup->log_dir + 16];
         snprintf(path, sizeof path, "%s/%s.log", logs, is_app ? APP_NAME : node_name(id));
         FILE *file = fopen(path, "ae"); /* creates it with the user's usual permissions */
         if (file == NULL || fclose(file) != 0 ||
@@ -117,8 +117,8 @@ enum err members_start(struct members *self, uint8_t id, int *packet_fd, struct 
                            &variables);
     else
         environment_of_member(&self->host->header, &self->config, id, self->shared, &variables);
-    environment_add(&variables, "RINGLEADER_DIR", self->host->launcher->folder);
-    environment_add(&variables, MEMBER_PARENT_VARIABLE, self->host->launcher->parent_folder);
+    environment_add(&variables, "RINGLEADER_DIR", self->host->launcher->dir);
+    environment_add(&variables, MEMBER_PARENT_VARIABLE, self->host->launcher->parent_dir);
     environment_add(&variables, MEMBER_EXEC_PIPE_VARIABLE,
                     text_temp("/proc/%ld/fd/%d", (long)getpid(), self->exec_pipe[1]));
 
@@ -168,7 +168,7 @@ static void close_external(struct process *process) {
         return;
 
     process_shut_down(process, TERMINATE_TIMEOUT_NS);
-    process_remove_folder(process);
+    process_remove_dir(process);
     process_close(process);
 }
 
@@ -193,14 +193,14 @@ static bool redact_file(const char *path) {
 }
 
 /* Redacts the secrets in the log files, and removes any file for which that fails. */
-static void redact_logs(const char *folder) {
-    DIR *entries = redact_list()[0] != '\0' ? opendir(folder) : NULL;
+static void redact_logs(const char *dir) {
+    DIR *entries = redact_list()[0] != '\0' ? opendir(dir) : NULL;
     if (entries == NULL)
         return;
 
     for (const struct dirent *entry; (entry = readdir(entries)) != NULL;) {
-        char path[LOG_FOLDER_BYTES + sizeof entry->d_name];
-        snprintf(path, sizeof path, "%s/%s", folder, entry->d_name);
+        char path[LOG_DIR_BYTES + sizeof entry->d_name];
+        snprintf(path, sizeof path, "%s/%s", dir, entry->d_name);
         if (!redact_file(path))
             (void)unlink(path);
     }
@@ -216,9 +216,9 @@ void members_close(struct members *self) {
     close_external(&self->app);
 
     for (uint8_t id = 0; id < self->nodes; id++)
-        process_remove_folder(&self->host->node[id].process);
+        process_remove_dir(&self->host->node[id].process);
 
-    redact_logs(self->setup->log_folder);
+    redact_logs(self->setup->log_dir);
 
     /* The members have ended, so there is nothing to wait for: the timeout is 0. */
     host_close(self->host, 0);
@@ -227,7 +227,7 @@ void members_close(struct members *self) {
 }
 
 #define OTHER_RELEASE_HINT                                                                         \
-    "\nIf the file is for another release, run that one with programs=FOLDER after the system's "  \
+    "\nIf the file is for another release, run that one with programs=DIR after the system's "     \
     "name (ringleader help upgrade)."
 
 /* Describes the end of a start command before the cluster has started, and returns ERR_USAGE. */

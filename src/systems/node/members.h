@@ -48,10 +48,10 @@ void members_init(struct members *self, struct host *host, const struct trace_he
 /* Makes the pipe for `ringleader exec`.  ERR_NO_FD. */
 enum err members_open_exec_pipe(struct members *self, struct err_info *info);
 
-/* Makes the folder that all members share.  ERR_WRITE. */
+/* Makes the directory that all members share.  ERR_WRITE. */
 enum err members_make_shared(struct members *self, struct err_info *info);
 
-/* If the user wants the logs saved, redirects each member's stderr to a file in the log folder.
+/* If the user wants the logs saved, redirects each member's stderr to a file in the log directory.
  * ERR_WRITE. */
 enum err members_save_logs(struct members *self, struct err_info *info);
 
@@ -73,8 +73,8 @@ void members_forget(struct members *self, uint8_t id);
  * until their sandboxes are empty, so call it without the lock. */
 void members_terminate(struct members *self, struct node_set targets);
 
-/* Terminates all processes and closes the host.  Removes their folders immediately, because
- * databases are large and many runs may share the launcher's folder. */
+/* Terminates all processes and closes the host.  Removes their directories immediately, because
+ * databases are large and many runs may share the launcher's directory. */
 void members_close(struct members *self);
 
 /* Handles the exit of a member's process.  If the cluster `is_starting`, the exit is a setup error

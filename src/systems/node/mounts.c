@@ -1,5 +1,5 @@
-/* First makes all mounts read-only.  Then mounts empty folders over some of them, and restores the
- * needed paths underneath through descriptors opened beforehand.
+/* First makes all mounts read-only.  Then mounts empty directories over some of them, and restores
+ * the needed paths underneath through descriptors opened beforehand.
  *
  * Functions that return bool return false on failure, with errno set.
  */
@@ -35,9 +35,9 @@
 enum { PLAIN_FILES = MS_NOSUID | MS_NODEV };
 
 enum { COVER_RUN, COVER_COUNT = 4 };
-static const char *const covered_folders[COVER_COUNT] = { "/run", "/tmp", "/var/tmp", "/dev/shm" };
+static const char *const covered_dirs[COVER_COUNT] = { "/run", "/tmp", "/var/tmp", "/dev/shm" };
 
-/* The current folder, as it is on the machine.  The path is "" if it has none. */
+/* The current directory, as it is on the machine.  The path is "" if it has none. */
 static struct {
     char path[PATH_MAX];
     bool is_writable;
@@ -69,7 +69,7 @@ static bool bind_mount(const char *from, const char *to) {
     return mount(from, to, NULL, MS_BIND | MS_REC, NULL) == 0;
 }
 
-static void unlock_folder(const char *path) {
+static void unlock_dir(const char *path) {
     if (text_equal(path, "/") || bind_mount(path, path))
         make_writable(path);
 }
@@ -82,14 +82,14 @@ static void make_parents(const char *path) {
     }
 }
 
-/* Bind-mounts `name` from the open `folder` at `path`, unless `path` exists. */
-static bool restore(int folder, const char *name, const char *path) {
+/* Bind-mounts `name` from the open `directory` at `path`, unless `path` exists. */
+static bool restore(int dir, const char *name, const char *path) {
     char source[PATH_MAX + 32];
     struct stat status;
     if (access(path, F_OK) == 0)
         return true;
 
-    snprintf(source, sizeof source, "/proc/self/fd/%d/%s", folder, name);
+    snprintf(source, sizeof source, "/proc/self/fd/%d/%s", dir, name);
     if (lstat(source, &status) != 0)
         return false;
 
@@ -139,7 +139,7 @@ static bool mount_devices(void) {
     return mount("devpts", "/dev/pts", "devpts", MS_NOSUID, "newinstance,ptmxmode=666") == 0;
 }
 
-/* ---- the empty folders ---- */
+/* ---- the empty directories ---- */
 
 static bool mentions_path(const char *text, const char *path) {
     for (const char *at = text; (at = strstr(at, path)) != NULL; at++) {
@@ -162,43 +162,44 @@ static void read_environment(struct text *out) {
     fclose(file);
 }
 
-/* Restores the entries of a covered folder that are needed: all, if it is the current folder. */
-static void restore_needed(DIR *host_dir, const char *folder) {
+/* Restores the entries of a covered directory that are needed: all, if it is the current directory.
+ */
+static void restore_needed(DIR *host_dir, const char *dir) {
     struct text needed = text_local(256 * 1024);
     text_addf(&needed, "%s\n", current.path);
     read_environment(&needed);
 
     for (const struct dirent *entry; (entry = readdir(host_dir)) != NULL;) {
         char path[PATH_MAX];
-        snprintf(path, sizeof path, "%s/%s", folder, entry->d_name);
+        snprintf(path, sizeof path, "%s/%s", dir, entry->d_name);
         if (entry->d_type != DT_SOCK &&
-            (text_equal(current.path, folder) || mentions_path(needed.data, path) ||
+            (text_equal(current.path, dir) || mentions_path(needed.data, path) ||
              mentions_path(needed.data, text_temp("../%s", entry->d_name))))
             (void)restore(dirfd(host_dir), entry->d_name, path);
     }
 }
 
-static bool cover_folder(int index, const struct mounts_plan *plan) {
-    const char *folder = covered_folders[index];
-    /* The log folder may be inside the parent folder, so restore the parent first. */
-    const char *const preserved[] = { current.path, plan->parent_folder, plan->run_folder,
-                                      plan->log_folder };
+static bool cover_dir(int index, const struct mounts_plan *plan) {
+    const char *dir = covered_dirs[index];
+    /* The log directory may be inside the parent directory, so restore the parent first. */
+    const char *const preserved[] = { current.path, plan->parent_dir, plan->run_dir,
+                                      plan->log_dir };
 
     /* A link is left alone: /var/tmp may lead to /tmp, which must not be covered twice. */
     struct stat status;
-    DIR *host_dir = lstat(folder, &status) == 0 && S_ISDIR(status.st_mode) ? opendir(folder) : NULL;
+    DIR *host_dir = lstat(dir, &status) == 0 && S_ISDIR(status.st_mode) ? opendir(dir) : NULL;
     if (host_dir == NULL)
         return index != COVER_RUN;
 
     /* Paths in /run always refer to the node's own.  The machine's /run holds its resolver, for
      * example. */
-    const bool is_covered = mount("tmpfs", folder, "tmpfs", PLAIN_FILES, NULL) == 0;
+    const bool is_covered = mount("tmpfs", dir, "tmpfs", PLAIN_FILES, NULL) == 0;
     if (is_covered && index != COVER_RUN)
-        restore_needed(host_dir, folder);
+        restore_needed(host_dir, dir);
 
-    const size_t length = strlen(folder);
+    const size_t length = strlen(dir);
     for (size_t i = 0; is_covered && i < COUNT_OF(preserved); i++) {
-        if (text_starts_with(preserved[i], folder) && preserved[i][length] == '/')
+        if (text_starts_with(preserved[i], dir) && preserved[i][length] == '/')
             (void)restore(dirfd(host_dir), preserved[i] + length + 1, preserved[i]);
     }
 
@@ -206,10 +207,10 @@ static bool cover_folder(int index, const struct mounts_plan *plan) {
     return is_covered;
 }
 
-static bool cover_folders(const struct mounts_plan *plan) {
+static bool cover_dirs(const struct mounts_plan *plan) {
     bool ok = mount_devices();
     for (int i = 0; ok && i < COVER_COUNT; i++)
-        ok = cover_folder(i, plan);
+        ok = cover_dir(i, plan);
     return ok;
 }
 
@@ -254,35 +255,35 @@ bool mounts_setup(const struct mounts_plan *plan, struct err_info *info) {
     }
 
     make_writable("/proc");
-    unlock_folder("/proc/sys/net");
-    if (!cover_folders(plan)) {
+    unlock_dir("/proc/sys/net");
+    if (!cover_dirs(plan)) {
         err_info_set(info, "cannot give a node its own /dev, /run and /tmp (%s): %s",
                      strerror(errno), sandbox_advice());
         return false;
     }
 
-    unlock_folder(plan->run_folder);
-    unlock_folder(plan->log_folder);
+    unlock_dir(plan->run_dir);
+    unlock_dir(plan->log_dir);
     hide_sockets(plan->sockets);
     (void)!chdir(current.path);
     return true;
 }
 
-void mounts_unlock_current_folder(void) {
+void mounts_unlock_current_dir(void) {
     if (!current.is_writable)
         return;
 
     for (int i = 0; i < COVER_COUNT; i++) {
-        if (i != COVER_RUN && text_equal(current.path, covered_folders[i]))
+        if (i != COVER_RUN && text_equal(current.path, covered_dirs[i]))
             (void)umount2(current.path, MNT_DETACH);
     }
 
-    unlock_folder(current.path);
+    unlock_dir(current.path);
     (void)!chdir(current.path);
 }
 
-void mounts_unlock_current_folder_privately(void) {
+void mounts_unlock_current_dir_privately(void) {
     if (unshare(CLONE_NEWNS) == 0)
-        mounts_unlock_current_folder();
+        mounts_unlock_current_dir();
 }
 #endif

@@ -9,11 +9,11 @@
 #include "core/base/error.h"
 
 struct mounts_plan {
-    const char *run_folder;    /* stays writable */
-    const char *log_folder;    /* stays writable; may be "" */
-    bool has_config;           /* the run uses --config */
-    FILE *sockets;             /* from mounts_list_sockets() */
-    const char *parent_folder; /* stays readable, for the Python package; may be "" */
+    const char *run_dir;    /* stays writable */
+    const char *log_dir;    /* stays writable; may be "" */
+    bool has_config;        /* the run uses --config */
+    FILE *sockets;          /* from mounts_list_sockets() */
+    const char *parent_dir; /* stays readable, for the Python package; may be "" */
 };
 
 /* Opens the list of the machine's Unix sockets.  Call before sandbox_open().  Returns NULL if there
@@ -22,12 +22,12 @@ FILE *mounts_list_sockets(void);
 
 /* Mounts a private /proc, /sys and /dev, and an empty /run, /tmp, /var/tmp and /dev/shm.  Call in
  * the sandbox's init process.  Paths in the last three that the environment mentions stay readable,
- * as does the current folder.  If the kernel cannot make the rest read-only it stays writable,
+ * as does the current directory.  If the kernel cannot make the rest read-only it stays writable,
  * which is an error only with `has_config`.  Closes `sockets`.  Returns false and fills *info on
  * failure. */
 bool mounts_setup(const struct mounts_plan *plan, struct err_info *info);
 
-/* Makes the current folder as writable as it is on the machine: for the whole sandbox, or only for
- * this process and its children. */
-void mounts_unlock_current_folder(void);
-void mounts_unlock_current_folder_privately(void);
+/* Makes the current directory as writable as it is on the machine: for the whole sandbox, or only
+ * for this process and its children. */
+void mounts_unlock_current_dir(void);
+void mounts_unlock_current_dir_privately(void);

@@ -141,8 +141,8 @@ bool sandbox_enter(pid_t opener) {
     static const char *const namespaces[] = {
         "user", "net", "uts", "ipc", "pid_for_children", "mnt"
     };
-    char path[64], folder[PATH_MAX];
-    const bool has_folder = getcwd(folder, sizeof folder) != NULL;
+    char path[64], dir[PATH_MAX];
+    const bool has_dir = getcwd(dir, sizeof dir) != NULL;
 
     for (size_t i = 0; i < COUNT_OF(namespaces); i++) {
         snprintf(path, sizeof path, "/proc/%ld/ns/%s", (long)opener, namespaces[i]);
@@ -159,7 +159,7 @@ bool sandbox_enter(pid_t opener) {
 
     pass_on_capabilities();
     withhold_machine_capabilities();
-    return (has_folder && chdir(folder) == 0) || chdir("/") == 0;
+    return (has_dir && chdir(dir) == 0) || chdir("/") == 0;
 }
 
 /* ---- the network ------------------------------------------------------------------------ */

@@ -70,7 +70,7 @@ bool sandbox_set_carrier(int packet_fd, bool has_carrier);
  * called from outside. */
 bool sandbox_set_interface(int packet_fd, uint8_t node, uint8_t nodes, bool is_up);
 /* Enters the sandbox opened by the process `opener`.  Only children join its PID namespace.  Keeps
- * the working folder if it exists there. */
+ * the working directory if it exists there. */
 bool sandbox_enter(pid_t opener);
 
 /* Sends a descriptor over a Unix socket.  An `fd` of -1 sends a message without one. */

@@ -1,4 +1,4 @@
-/* Subject tables of real systems and services.  Each part is defined in the folder of the same
+/* Subject tables of real systems and services.  Each part is defined in the directory of the same
  * name. */
 #include "systems/subject/subjects.h"
 

@@ -22,9 +22,9 @@
 #include "systems/workload/instance_output.h"
 #include "systems/workload/patterns.h"
 
-static enum err open_log(const char *folder, int index, int *fd, struct err_info *info) {
+static enum err open_log(const char *dir, int index, int *fd, struct err_info *info) {
     char path[PATH_MAX];
-    snprintf(path, sizeof path, "%s/" APP_NAME "-%d.log", folder, index + 1);
+    snprintf(path, sizeof path, "%s/" APP_NAME "-%d.log", dir, index + 1);
     *fd = open(path, O_WRONLY | O_CREAT | O_APPEND | O_NOFOLLOW | O_CLOEXEC, 0666);
     if (*fd < 0)
         return err_describe(info, ERR_WRITE, "cannot write %s: %s", path, strerror(errno));
@@ -33,7 +33,7 @@ static enum err open_log(const char *folder, int index, int *fd, struct err_info
 
 enum err app_processes_open(struct app_processes *self,
                             const char *const commands[APP_PROCESSES_MAX],
-                            const char *const patterns[PATTERN_KINDS], const char *log_folder,
+                            const char *const patterns[PATTERN_KINDS], const char *log_dir,
                             struct err_info *info) {
     memset(self, 0, sizeof *self);
     while (self->count < APP_PROCESSES_MAX && commands[self->count][0] != '\0')
@@ -42,8 +42,8 @@ enum err app_processes_open(struct app_processes *self,
     for (int i = 0; i < self->count; i++) {
         struct instance_output *output = &self->child[i].output;
         enum err err = instance_output_open(output, patterns, info);
-        if (err == ERR_NONE && self->count > 1 && log_folder != NULL)
-            err = open_log(log_folder, i, &output->log_fd, info);
+        if (err == ERR_NONE && self->count > 1 && log_dir != NULL)
+            err = open_log(log_dir, i, &output->log_fd, info);
         if (err != ERR_NONE)
             return err;
 

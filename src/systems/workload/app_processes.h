@@ -36,12 +36,12 @@ struct app_processes {
 };
 
 /* Prepares a process for each command before the first "".  Several processes log to app-1.log,
- * app-2.log ... in `log_folder`.  A single process logs to our stderr, as do all if the folder is
+ * app-2.log ... in `log_dir`.  A single process logs to our stderr, as do all if the directory is
  * NULL.  Returns ERR_WRITE or an error of instance_output_open().  Nothing needs closing, since
  * everything ends with the sandbox. */
 enum err app_processes_open(struct app_processes *self,
                             const char *const commands[APP_PROCESSES_MAX],
-                            const char *const patterns[PATTERN_KINDS], const char *log_folder,
+                            const char *const patterns[PATTERN_KINDS], const char *log_dir,
                             struct err_info *info);
 
 unsigned app_processes_fill_pollfds(const struct app_processes *self,

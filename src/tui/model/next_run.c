@@ -195,16 +195,16 @@ static void choose_example(struct next_run *self, const char *name) {
     choose_name(self, name);
 }
 
-/* Creates this run's folder for node logs.  Returns the result of log_folder_open(). */
-static enum err open_log_folder(struct next_run *self, struct err_info *info) {
-    const struct log_folder logs = { self->options.keep, self->options.force };
+/* Creates this run's directory for node logs.  Returns the result of log_dir_open(). */
+static enum err open_log_dir(struct next_run *self, struct err_info *info) {
+    const struct log_dir logs = { self->options.keep, self->options.force };
     struct text name = text_local(NAME_BYTES + sizeof "-2147483647-logs");
     text_add(&name, self->scenario != NULL ? self->header.scenario : "dashboard");
     if (self->number > 1)
         text_addf(&name, "-%d", self->number);
     text_add(&name, "-logs");
 
-    return log_folder_open(logs, name.data, &self->header, info);
+    return log_dir_open(logs, name.data, &self->header, info);
 }
 
 int next_run_first(struct next_run *self, const struct tui_options *command_line) {
@@ -230,7 +230,7 @@ int next_run_first(struct next_run *self, const struct tui_options *command_line
     if (!prepare(self))
         return diagnostics_print(&self->diagnostics);
 
-    return exit_code_report(open_log_folder(self, &info), &info);
+    return exit_code_report(open_log_dir(self, &info), &info);
 }
 
 /* ---- replacing the run ------------------------------------------------------------------ */
@@ -257,7 +257,7 @@ static bool start_run(struct dashboard *d, const struct next_run *before) {
     bool is_ok = prepare(next);
     error = next->diagnostics.first;
     if (is_ok && subject_session_of(next->header.subject)->open_logs != NULL)
-        is_ok = open_log_folder(next, &error) == ERR_NONE;
+        is_ok = open_log_dir(next, &error) == ERR_NONE;
     /* Open and close the trace file now to check that it is writable. */
     if (is_ok && next->options.trace != NULL) {
         FILE *file = output_open(tui_options_overwrite_policy(&next->options), next->trace,

@@ -76,8 +76,8 @@ const char *progress_lesson_to_begin(void) {
     return builtins[lesson < 0 ? 0 : lesson].name;
 }
 
-/* Writes `text` to `path`; `flags` is O_APPEND or O_EXCL.  Creates missing folders with mode 0700,
- * as XDG requires.  Returns NULL or an error message. */
+/* Writes `text` to `path`; `flags` is O_APPEND or O_EXCL.  Creates missing directories with mode
+ * 0700, as XDG requires.  Returns NULL or an error message. */
 static const char *write_progress(const char *path, int flags, const struct text *text) {
     output_make_parents(path, 0700);
 

@@ -1,4 +1,4 @@
-/* Finds and reads the small files in the user's XDG folders. */
+/* Finds and reads the small files in the user's XDG directories. */
 #include "tui/model/xdg_file.h"
 
 #include <errno.h>
@@ -12,16 +12,16 @@
 
 void xdg_file_find(struct xdg_file *self, const char *variable, const char *fallback,
                    const char *name) {
-    const char *folder = getenv(variable);
+    const char *dir = getenv(variable);
     struct text path = text_init(self->path, sizeof self->path);
-    if (folder != NULL && *folder == '/') /* XDG says to ignore a relative path */
+    if (dir != NULL && *dir == '/') /* XDG says to ignore a relative path */
         fallback = "";
     else
-        folder = getenv("HOME");
-    if (folder == NULL || *folder != '/')
+        dir = getenv("HOME");
+    if (dir == NULL || *dir != '/')
         return;
 
-    text_add(&path, folder);
+    text_add(&path, dir);
     text_addf(&path, "%s/ringleader/%s", fallback, name);
     if (path.truncated)
         self->path[0] = '\0';

@@ -1,4 +1,4 @@
-/* Reads a small file from one of the user's XDG folders. */
+/* Reads a small file from one of the user's XDG directories. */
 #include <limits.h>
 
 #pragma once

@@ -2,7 +2,7 @@
 """pack.py RINGLEADER.WASM > ringleader.html: fills in the @NAME@ placeholders of page.html.
 
 @program@ is the compressed program, and @source@ a link to $SOURCE if that is an HTTPS URL.  Any
-other name is a file in this folder, bundled with its imports.  @worker.js@ is also compressed.
+other name is a file in this directory, bundled with its imports.  @worker.js@ is also compressed.
 """
 import base64
 import gzip

@@ -2,7 +2,7 @@
 // Asyncify.  It does not use the DOM, so tests can run it in Node.js.
 
 const ERRNO = { badf: 8, exist: 20, noent: 44, nosys: 52, spipe: 70 };
-const KIND = { terminal: 2, folder: 3, file: 4 };
+const KIND = { terminal: 2, directory: 3, file: 4 };
 const OPEN = { create: 1, exclusive: 4, truncate: 8 };
 const ROOT_FD = 3, RIGHT_WRITE = 64n;
 const encoder = new TextEncoder(), decoder = new TextDecoder();
@@ -64,7 +64,7 @@ function fileCalls({ files: initial = {}, printed, saved }, memory) {
   const files = new Map(Object.entries(initial).map(([name, content]) =>
     [name, newFile(encoder.encode(content))]));
   const terminal = () => ({ kind: KIND.terminal, decoder: new TextDecoder() });
-  const open = [terminal(), terminal(), terminal(), { kind: KIND.folder }];
+  const open = [terminal(), terminal(), terminal(), { kind: KIND.directory }];
   const nameAt = (at, length) => memory.text(at, length).replace(/^(\.?\/)+|^\.$/, '');
   const notifySaved = name => saved?.(name, files.get(name).bytes.slice(0, files.get(name).length));
   const stat = (at, kind, length = 0) => {
@@ -91,7 +91,7 @@ function fileCalls({ files: initial = {}, printed, saved }, memory) {
     fd_filestat_get: withOpen(({ kind, file }, out) => stat(out, kind, file?.length)),
     path_filestat_get(fd, flags, at, length, out) {
       const name = nameAt(at, length);
-      if (name === '') return stat(out, KIND.folder);
+      if (name === '') return stat(out, KIND.directory);
       return files.has(name) ? stat(out, KIND.file, files.get(name).length) : ERRNO.noent;
     },
     path_open(fd, lookup, at, length, how, rights, inherited, flags, out) {

@@ -59,13 +59,13 @@ ECHO = re.compile(r'^(\{"type":"header"|ringleader \d| *to repeat:).*', re.M)
 def run(*words):
     """Returns the exit code, stderr, and all other output, the files included."""
     with tempfile.TemporaryDirectory() as name:
-        folder = Path(name)
-        (folder / "data").symlink_to(TESTS / "data")
+        directory = Path(name)
+        (directory / "data").symlink_to(TESTS / "data")
         for file in FILES.keys() & set(words):
-            (folder / file).write_text(FILES[file])
-        done = subprocess.run(["ringleader", *words], cwd=folder, stdin=subprocess.DEVNULL,
+            (directory / file).write_text(FILES[file])
+        done = subprocess.run(["ringleader", *words], cwd=directory, stdin=subprocess.DEVNULL,
                               capture_output=True, text=True, check=False)
-        files = [f"{path.name}\n{path.read_text() if path.is_file() else ''}" for path in sorted(folder.iterdir())
+        files = [f"{path.name}\n{path.read_text() if path.is_file() else ''}" for path in sorted(directory.iterdir())
                  if path.name != "data" and not (path.name in FILES and path.read_text() == FILES[path.name])]
         return done.returncode, done.stderr, ECHO.sub("", done.stdout + "".join(files))
 

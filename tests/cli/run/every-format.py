@@ -129,28 +129,28 @@ READERS = {'json': read_json, 'text': read_text, 'junit': read_junit, 'tap': rea
 
 # ---- running ----
 
-def is_triggered(folder, pattern, content):
+def is_triggered(directory, pattern, content):
     try:
-        return any(content in path.read_bytes() for path in folder.glob(pattern))
+        return any(content in path.read_bytes() for path in directory.glob(pattern))
     except OSError:  # temporary files come and go
         return False
 
 
-def execute(case, fmt, folder):
-    """Returns the exit code and the output.  The command runs in folder/work."""
+def execute(case, fmt, directory):
+    """Returns the exit code and the output.  The command runs in directory/work."""
     for name in 'work', 'tmp':
-        (folder / name).mkdir(parents=True)
+        (directory / name).mkdir(parents=True)
     for name, lines in SCENARIOS.items():
-        (folder / f'{name}.ring').write_text(lines)
+        (directory / f'{name}.ring').write_text(lines)
 
     command, *words = (NOTEBOOK if word == 'NOTEBOOK' else word for word in case.command.split())
-    with open(folder / 'out', 'w') as out, open(folder / 'errors', 'w') as errors:
+    with open(directory / 'out', 'w') as out, open(directory / 'errors', 'w') as errors:
         process = subprocess.Popen(['ringleader', command, '--format', fmt, *words],
-                                   cwd=folder / 'work', stdout=out, stderr=errors,
-                                   env={**os.environ, 'TMPDIR': str(folder / 'tmp')})
+                                   cwd=directory / 'work', stdout=out, stderr=errors,
+                                   env={**os.environ, 'TMPDIR': str(directory / 'tmp')})
     try:
         deadline = time.monotonic() + TIMEOUT_S
-        while case.trigger and process.poll() is None and not is_triggered(folder, *case.trigger):
+        while case.trigger and process.poll() is None and not is_triggered(directory, *case.trigger):
             assert time.monotonic() < deadline, f'never seen: {case.trigger}'
             time.sleep(0.1)
         if case.trigger:
@@ -160,13 +160,13 @@ def execute(case, fmt, folder):
         process.kill()
 
     code = 128 - code if code < 0 else code
-    output = (folder / 'out').read_text('utf-8')
-    assert code == case.exit, f'{fmt}: exit {code}\n{output}{(folder / "errors").read_text("utf-8")}'
+    output = (directory / 'out').read_text('utf-8')
+    assert code == case.exit, f'{fmt}: exit {code}\n{output}{(directory / "errors").read_text("utf-8")}'
     return code, output
 
 
-def explain(path, fmt, folder):
-    done = subprocess.run(['ringleader', 'explain', '--format', fmt, path], cwd=folder / 'work',
+def explain(path, fmt, directory):
+    done = subprocess.run(['ringleader', 'explain', '--format', fmt, path], cwd=directory / 'work',
                           capture_output=True, encoding='utf-8', timeout=TIMEOUT_S)
     return done.returncode, done.stdout
 
@@ -194,27 +194,27 @@ def compare(fmt, outcome, run, expected_exit, expected_metrics):
 
 
 def check(case, outcomes):
-    """`outcomes` maps each format to its folder and the future of its result."""
-    saved_folder, saved = outcomes['json']
+    """`outcomes` maps each format to its directory and the future of its result."""
+    saved_dir, saved = outcomes['json']
     _, saved_metrics = read_json(saved.result()[1], case.run)
     is_simulated = not case.command.startswith('survey')
     explain_exit = 3 if case.trigger else case.exit
     trace_exit = 0 if case.trigger and is_simulated else explain_exit  # a later run was interrupted
 
-    for fmt, (folder, future) in outcomes.items():
+    for fmt, (directory, future) in outcomes.items():
         outcome, metrics = future.result(), saved_metrics
         if not is_simulated:
-            _, metrics = read_json(explain(case.trace, 'json', folder)[1], case.trace)
+            _, metrics = read_json(explain(case.trace, 'json', directory)[1], case.trace)
 
         are_shown = fmt in case.has_metrics
         compare(fmt, outcome, case.run, case.exit, metrics if are_shown else {})
-        compare(fmt, explain('../out', fmt, saved_folder), case.run, explain_exit,
+        compare(fmt, explain('../out', fmt, saved_dir), case.run, explain_exit,
                 saved_metrics if are_shown else {})
         if case.trace:
-            compare(fmt, explain(case.trace, fmt, folder), case.trace, trace_exit,
+            compare(fmt, explain(case.trace, fmt, directory), case.trace, trace_exit,
                     metrics if are_shown else {})
 
-        left = os.listdir(folder / 'work') + os.listdir(folder / 'tmp')
+        left = os.listdir(directory / 'work') + os.listdir(directory / 'tmp')
         assert left == ['ringleader-failure-1'] * (case.exit == 1), f'{fmt}: has left {left}'
 
     # The transcript shows that there was something to compare.
@@ -228,8 +228,8 @@ def main():
 
     with ThreadPoolExecutor(len(CASES) * len(READERS)) as pool:
         def start(case, fmt):
-            folder = Path(f'{CASES.index(case)}-{fmt}').resolve()
-            return folder, pool.submit(execute, case, fmt, folder)
+            directory = Path(f'{CASES.index(case)}-{fmt}').resolve()
+            return directory, pool.submit(execute, case, fmt, directory)
 
         outcomes = [{fmt: start(case, fmt) for fmt in READERS} for case in CASES]
         for case, case_outcomes in zip(CASES, outcomes):

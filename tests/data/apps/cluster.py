@@ -1,4 +1,4 @@
-"""Helpers shared by the applications in this folder."""
+"""Helpers shared by the applications in this directory."""
 
 import os
 

@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """The producer and the worker of a job queue. By default, each job finishes exactly once.
 
-The queue is a folder, so that the writes that Redis loses in a failover cost no jobs."""
+The queue is a directory, so that the writes that Redis loses in a failover cost no jobs."""
 
 import argparse
 import itertools

@@ -34,7 +34,7 @@ def end_of(connection):
 
 
 if node == "A":
-    mark = Path(os.environ["NODE_DIR"], "folder", "mark")
+    mark = Path(os.environ["NODE_DIR"], "directory", "mark")
     word = "again" if mark.exists() else "fresh"
     mark.parent.mkdir(exist_ok=True)
     mark.touch()

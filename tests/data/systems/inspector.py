@@ -51,7 +51,7 @@ if node == "A":
         time.sleep(0.05)
 
 data, log, sparse = make("data"), make("log", flags=os.O_APPEND), make("sparse")
-reserved, folder, outside = make("reserved", 0), os.open(".", os.O_RDONLY), make("/run/outside")
+reserved, directory, outside = make("reserved", 0), os.open(".", os.O_RDONLY), make("/run/outside")
 os.ftruncate(sparse, 1 << 24)
 os.posix_fallocate(reserved, 0, 1 << 16)
 os.lseek(log, 0, os.SEEK_SET)
@@ -68,10 +68,10 @@ CALLS = {
     "new file": lambda: open("new", "w"),
     "new file by its whole path": lambda: open(os.path.abspath("new"), "w"),
     "unnamed file": lambda: os.open(".", os.O_RDWR | os.O_TMPFILE),
-    "mkdir": lambda: os.mkdir("folder/", dir_fd=folder),
+    "mkdir": lambda: os.mkdir("directory/", dir_fd=directory),
     "symlink": lambda: os.symlink("data", "link"),
     "mkdir of what exists": lambda: os.mkdir("data"),
-    "new file in no folder": lambda: open("missing/new", "w"),
+    "new file in no directory": lambda: open("missing/new", "w"),
     "overwrite": lambda: os.pwritev(data, [b"x", b"xx"], 8189),
     "overwrite a sparse file": lambda: os.pwrite(sparse, b"x", 100),
     "write into reserved space": lambda: os.write(reserved, b"x"),

@@ -164,14 +164,14 @@ def run_lessons(names, course, wrong, seed):
             title = (SCENARIOS / f"{name}.ring").read_text()[2:32]
             lines += ["key L /", f"type {name}", f'click "{title}"']
         lines += script(name, wrong, rng)
-    with tempfile.TemporaryDirectory() as folder:
+    with tempfile.TemporaryDirectory() as directory:
         run = subprocess.run(["ringleader", "--no-terminal", "--engine", "sim", "--seed", "1",
-                              "--size", "80x24", "--keys", "-", "--trace", f"{folder}/t"]
+                              "--size", "80x24", "--keys", "-", "--trace", f"{directory}/t"]
                              + names[:course], input="\n".join(lines + ["quit\n"]), text=True,
                              stdout=subprocess.PIPE, check=False)
         if run.returncode != 0:
             sys.exit(f"{'with' if wrong else 'without'} wrong keys: exit {run.returncode}")
-        traces = sorted(Path(folder).iterdir(), key=lambda path: int(path.name[2:] or 1))
+        traces = sorted(Path(directory).iterdir(), key=lambda path: int(path.name[2:] or 1))
         traces = [path for path in traces if INTERRUPTED not in path.read_text()]
         events = [json.loads(line) for path in traces for line in path.open()
                   if re.search('"event":"(command|expect)"', line)]

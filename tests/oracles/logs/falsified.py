@@ -56,8 +56,8 @@ def false_run_statements(result):
 
 
 def main():
-    folder = Path(sys.argv[1])
-    logs, result, text = explain(folder)
+    directory = Path(sys.argv[1])
+    logs, result, text = explain(directory)
     print("Against the lines")
     for name, *response in responses(result, text):
         error_text = next(ResultChecker(logs, *response).errors(), "-")
@@ -65,7 +65,7 @@ def main():
 
     print("Against the truth")
     for name, lists in false_run_statements(result):
-        verdict = Verdict(Truth(read_series(folder)), {**result, **lists})
+        verdict = Verdict(Truth(read_series(directory)), {**result, **lists})
         found = ["false in " + one.split(":")[0] for one in verdict.false_statements()]
         found += ["missing in " + key for key, some in verdict.omissions().items() if some]
         print(f"  {name}: {', '.join(found) or '-'}")

@@ -1,6 +1,6 @@
 """Adds the prefixes and wrappers of log tools, and expects the same result as from the bare logs.
 
-usage: prefixes.py FOLDER...    Each has the logs of one cluster, as NODE[.PROGRAM].log.gz.
+usage: prefixes.py DIR...    Each has the logs of one cluster, as NODE[.PROGRAM].log.gz.
 """
 import gzip
 import json
@@ -57,24 +57,24 @@ def without_quotations(value):
 
 
 def response(files):
-    with tempfile.TemporaryDirectory() as folder:
+    with tempfile.TemporaryDirectory() as directory:
         for name, text in files.items():
-            Path(folder, name).write_text(text)
-        command = ["ringleader", "explain", "--format", "json", folder]
+            Path(directory, name).write_text(text)
+        command = ["ringleader", "explain", "--format", "json", directory]
         output = subprocess.run(command, stdout=subprocess.PIPE, check=False).stdout
     # Where syslog names the host as well, either name is right.
     return without_quotations(json.loads(output.lower().replace(b"node-", b"") or "null"))
 
 
-def read_logs(folder):
+def read_logs(directory):
     return {
         "node-" + path.stem: gzip.decompress(path.read_bytes()).decode().split("\n")[:-1]
-        for path in sorted(folder.glob("*.log.gz"))
+        for path in sorted(directory.glob("*.log.gz"))
     }
 
 
-def check(folder):
-    logs = read_logs(folder)
+def check(directory):
+    logs = read_logs(directory)
     bare = response({name: add_prefixes("{line}", name, lines) for name, lines in logs.items()})
     assert bare["leaders"]
 
@@ -86,7 +86,7 @@ def check(folder):
         files = {name: add_prefixes(form, name, lines) for name, lines in logs.items()}
         if response(files if kind in FRAMES else {"paste.log": "".join(files.values())}) != bare:
             different.append(kind)
-    print(f"{folder.name}:", "DIFFERENT with " + ", ".join(different) if different else "the same")
+    print(f"{directory.name}:", "DIFFERENT with " + ", ".join(different) if different else "the same")
 
 
 if __name__ == "__main__":

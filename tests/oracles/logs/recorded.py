@@ -71,14 +71,14 @@ def read_trace(path):
     return run
 
 
-def read_series(folder):
+def read_series(directory):
     machine = {"start": "start", "killed": "stop", "ended": "stop", "exited by itself": "stop",
                "frozen": "pause", "woken": "resume"}
-    rows = list(csv.DictReader(read_lines(Path(folder, "truth.csv"))))
+    rows = list(csv.DictReader(read_lines(Path(directory, "truth.csv"))))
     nodes = sorted({row["node"].upper() for row in rows if row["what"] == "start"})
-    run = Recording(re.match("[a-z]+", folder.name)[0], nodes)
+    run = Recording(re.match("[a-z]+", directory.name)[0], nodes)
     run.zero, run.end = seconds(rows[0]["utc"]), seconds(rows[-1]["utc"])
-    if folder.name.endswith("-clocks"):
+    if directory.name.endswith("-clocks"):
         run.ahead_s = {"B": 2.3, "C": -0.8}
 
     for row in rows:

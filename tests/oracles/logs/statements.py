@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""statements.py FOLDER... - checks each statement of `ringleader explain` against the log lines that it cites.
+"""statements.py DIR... - checks each statement of `ringleader explain` against the log lines that it cites.
 
 Prints the unsupported statements, and exits with 1 if there are any.
 """
@@ -223,9 +223,9 @@ class ResultChecker:
                 yield f"{what}: {error_text}"
 
 
-def explain(folder):
-    """Returns the logs in a folder, and the result for them as JSON and as text."""
-    logs = sorted(str(file) for file in Path(folder).glob("*.log*"))
+def explain(directory):
+    """Returns the logs in a directory, and the result for them as JSON and as text."""
+    logs = sorted(str(file) for file in Path(directory).glob("*.log*"))
     result, text = (subprocess.run(["ringleader", "explain", *options, *logs], encoding="utf-8",
                                  stdin=subprocess.DEVNULL, capture_output=True).stdout
                   for options in (["--format", "json"], []))
@@ -234,10 +234,10 @@ def explain(folder):
 
 def main():
     problems = []
-    for folder in sys.argv[1:] or sys.exit(__doc__):
-        logs, result, text = explain(folder)
+    for directory in sys.argv[1:] or sys.exit(__doc__):
+        logs, result, text = explain(directory)
         errors = ResultChecker(logs, result, text).errors() if result.get("system") else ["no answer"]
-        problems += [f"{folder}: {one}" for one in errors]
+        problems += [f"{directory}: {one}" for one in errors]
     print("\n".join(problems) or "each statement is supported by its lines")
     return bool(problems)
 

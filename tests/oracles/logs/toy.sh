@@ -2,7 +2,7 @@
 tools=$PWD/tests/oracles/logs
 
 # write_logs: each line of the input is "NAME MINUTES:SECONDS TEXT".  Appends the text to NAME.log
-# in a new current folder, at that time after 10 o'clock.
+# in a new current directory, at that time after 10 o'clock.
 write_logs() {
     local name time text
     cd "$(mktemp -d ./logs.XXXXXX)" || return
@@ -13,7 +13,7 @@ write_logs() {
     done
 }
 
-# These explain the logs in the current folder, with any further options.
+# These explain the logs in the current directory, with any further options.
 answer() { ringleader explain --rules "$tools/toy.logs" "$@" ./*.log*; }
 terse() { "$tools/terse.py" --rules "$tools/toy.logs" "$@" ./*.log*; }
 

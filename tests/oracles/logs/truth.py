@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Checks what `ringleader explain` reports from the logs of real runs against the ground truth.
 
-A run is a folder of logs, RUN, with RUN/truth.csv or a trace in RUN.jsonl or RUN.jsonl.gz.  Each run is also checked
+A run is a directory of logs, RUN, with RUN/truth.csv or a trace in RUN.jsonl or RUN.jsonl.gz.  Each run is also checked
 with logs omitted or truncated.  Prints false statements, and omissions for complete logs.  Exits with 1 if a
 statement about complete logs is false.  Uses $RINGLEADER, or `ringleader` in PATH.
 """
@@ -34,14 +34,14 @@ KINDS = ("leaders", "overlaps")
 def parse_options():
     parser = argparse.ArgumentParser(description=__doc__)
     add = parser.add_argument
-    add("runs", nargs="*", metavar="RUN", help="a run, or a folder with runs at any depth")
-    add("--record", metavar="FOLDER", type=Path,
-        help="test each installed system that has no runs there yet, and check that folder")
+    add("runs", nargs="*", metavar="RUN", help="a run, or a directory with runs at any depth")
+    add("--record", metavar="DIR", type=Path,
+        help="test each installed system that has no runs there yet, and check that directory")
     add("--systems", nargs="+", metavar="NAME", help="record only these")
     add("--seeds", default="1..20", help="of the random faults (default: %(default)s)")
     add("--variant", metavar="PATTERN", default=".*", help="only these, such as without-A")
     add("--cuts", metavar="SEED", default="1", help="cut the logs at other times")
-    add("--write", metavar="FOLDER", type=Path, help="leave each variant in FOLDER/VARIANT")
+    add("--write", metavar="DIR", type=Path, help="leave each variant in DIR/VARIANT")
     add("--show", action="store_true", help="print what each node really did")
     add("--keep", metavar="RUN", type=Path, help="pack the run as a test, under this name")
     return parser.parse_args()
@@ -52,25 +52,25 @@ def readable_systems():
             if (SYSTEMS / f"{RULES_OF.get(file.stem, file.stem)}.logs").exists()]
 
 
-def record_seed(system, folder, seed):
+def record_seed(system, directory, seed):
     """The verdict does not matter here.  `test` reports a system that is not installed."""
     subprocess.run([PROGRAM, "test", "-q", "--seed", str(seed), "--set", "shrink=no", "--force",
-                    "--keep", folder, "--timeouts", "short", system])
-    for logs in folder.glob(f"seed-{seed}-logs"):
-        logs.rename(folder / f"seed-{seed}")
+                    "--keep", directory, "--timeouts", "short", system])
+    for logs in directory.glob(f"seed-{seed}-logs"):
+        logs.rename(directory / f"seed-{seed}")
 
 
-def record(system, folder, seeds):
-    folder.mkdir(parents=True, exist_ok=True)
-    if traces_in(folder):
+def record(system, directory, seeds):
+    directory.mkdir(parents=True, exist_ok=True)
+    if traces_in(directory):
         return
 
     first, _, last = seeds.partition("..")
-    record_seed(system, folder, first)
-    if traces_in(folder):
+    record_seed(system, directory, first)
+    if traces_in(directory):
         rest = range(int(first) + 1, int(last or first) + 1)
         with ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
-            list(pool.map(lambda seed: record_seed(system, folder, seed), rest))
+            list(pool.map(lambda seed: record_seed(system, directory, seed), rest))
 
 
 def logs_beside(trace):
@@ -84,9 +84,9 @@ def traces_in(path):
 
 
 def runs_in(path):
-    """(folder of logs, recording)"""
+    """(directory of logs, recording)"""
     series = [file.parent for file in sorted(Path(path).rglob("truth.csv"))]
-    return ([(folder, read_series(folder)) for folder in series]
+    return ([(directory, read_series(directory)) for directory in series]
             + [(logs_beside(trace), read_trace(trace)) for trace in traces_in(path)])
 
 
@@ -104,9 +104,9 @@ def keep(trace, logs, place):
 
 def run_explain(logs, run):
     """Returns the result, or None if the logs are rejected or are about another election."""
-    with tempfile.TemporaryDirectory() as folder:
-        variants.write_logs(logs, folder)
-        done = subprocess.run([PROGRAM, "explain", "--format", "json", folder],
+    with tempfile.TemporaryDirectory() as directory:
+        variants.write_logs(logs, directory)
+        done = subprocess.run([PROGRAM, "explain", "--format", "json", directory],
                               capture_output=True, text=True)
     if done.returncode not in (0, 2):
         sys.exit(f"explain: exit {done.returncode}: {done.stderr}")
@@ -122,11 +122,11 @@ def show_truth(run):
         print(f"{time - run.zero:6.1f}  {node} {state}")
 
 
-def check_run(folder, run, options):
+def check_run(directory, run, options):
     """Prints the errors and returns the counts."""
-    truth, logs, count = Truth(run), variants.read_logs(folder), Counter(runs=1)
+    truth, logs, count = Truth(run), variants.read_logs(directory), Counter(runs=1)
     if options.keep:
-        keep(traces_in(folder)[0], logs, options.keep)
+        keep(traces_in(directory)[0], logs, options.keep)
     if options.show:
         show_truth(run)
 
@@ -148,7 +148,7 @@ def check_run(folder, run, options):
                 count[key, "all"] += len(real)
                 count[key, "some"] += len(real) - len(omissions[key])
         for error_text in errors:
-            print(f"{folder.parent.name}/{folder.name} {name}: {error_text}")
+            print(f"{directory.parent.name}/{directory.name} {name}: {error_text}")
     return count
 
 
@@ -169,9 +169,9 @@ def main():
             options.runs.append(options.record / system)
 
     counts = defaultdict(Counter)
-    for folder, run in (one for path in options.runs for one in runs_in(path)):
+    for directory, run in (one for path in options.runs for one in runs_in(path)):
         if run.ready is not None and not run.has_clock_steps:
-            counts[run.system] += check_run(folder, run, options)
+            counts[run.system] += check_run(directory, run, options)
     if not counts:
         sys.exit("There is no run whose cluster has started and whose clocks do not step.")
 

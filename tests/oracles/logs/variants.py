@@ -9,15 +9,15 @@ TIME = re.compile(r"(?<![\d:])(\d?\d):(\d\d):(\d\d)(?![\d:])")
 DAY_S = 86400
 
 
-def read_logs(folder):
-    return {re.sub(r"\.gz$", "", name): read_lines(os.path.join(folder, name))
-            for name in sorted(os.listdir(folder)) if re.search(r"\.(log|gz)$", name)}
+def read_logs(directory):
+    return {re.sub(r"\.gz$", "", name): read_lines(os.path.join(directory, name))
+            for name in sorted(os.listdir(directory)) if re.search(r"\.(log|gz)$", name)}
 
 
-def write_logs(logs, folder):
-    os.makedirs(folder, exist_ok=True)
+def write_logs(logs, directory):
+    os.makedirs(directory, exist_ok=True)
     for name, lines in logs.items():
-        with open(os.path.join(folder, name), "w") as file:
+        with open(os.path.join(directory, name), "w") as file:
             file.writelines(lines)
 
 

@@ -76,9 +76,9 @@ def main():
     first, last = os.environ.get("AGREE_SEEDS", "2..30" if ALL else "2..8").split("..")
     if "AGREE_SEEDS" not in os.environ:
         compare_examples()
-    with tempfile.TemporaryDirectory() as folder:
-        subprocess.run(["cc", "-o", f"{folder}/mistaken", "tests/data/nodes/random-bugs.c"], check=True)
-        compare_random(f"{folder}/mistaken", range(int(first), int(last) + 1))
+    with tempfile.TemporaryDirectory() as directory:
+        subprocess.run(["cc", "-o", f"{directory}/mistaken", "tests/data/nodes/random-bugs.c"], check=True)
+        compare_random(f"{directory}/mistaken", range(int(first), int(last) + 1))
     print(f"1..{len(results)}")
     sys.exit(not all(results))
 

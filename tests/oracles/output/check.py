@@ -5,7 +5,7 @@
     tests/oracles/output/check.py --scale 100 --jobs 2      a hundred times as many
     tests/oracles/output/check.py --only incident built-in:17 fickle:1..50 redis-partition --keep /tmp/runs
 
-Each name in OUTPUTS is a module in this folder.  Its `check(run, cluster)` takes a runs.Run and a cluster.Cluster,
+Each name in OUTPUTS is a module in this directory.  Its `check(run, cluster)` takes a runs.Run and a cluster.Cluster,
 runs ringleader, and yields a message for each false or unknown sentence.
 
 The modules in COMMANDS execute their own runs, such as configurations:7.  Their `check(run, seed, read)` takes a Run
@@ -53,9 +53,9 @@ def outputs_of(name, only):
 
 def check_run(job):
     name, output_names, parent, saves, corrupts = job
-    folder = Path(parent) / name.replace(":", "-")
-    shutil.rmtree(folder, ignore_errors=True)
-    folder.mkdir()
+    directory = Path(parent) / name.replace(":", "-")
+    shutil.rmtree(directory, ignore_errors=True)
+    directory.mkdir()
     found = []
 
     def read(trace):
@@ -63,7 +63,7 @@ def check_run(job):
 
     try:
         kind, _, seed = name.partition(":")
-        run = runs.Run(name, folder) if kind in COMMANDS else runs.make(name, folder)
+        run = runs.Run(name, directory) if kind in COMMANDS else runs.make(name, directory)
         about = (int(seed), read) if kind in COMMANDS else (read(run.trace),)
         for output_name in output_names:
             run.random.seed(f"{name} {output_name}")
@@ -71,7 +71,7 @@ def check_run(job):
     except Exception:
         found.append(f"{name}: {traceback.format_exc()}")
     if not (saves and found):
-        shutil.rmtree(folder)
+        shutil.rmtree(directory)
     return found
 
 
@@ -82,7 +82,7 @@ def main():
     parser.add_argument("--scale", type=int, default=1, help="how many times as many random runs")
     parser.add_argument("--jobs", type=int, default=1)
     parser.add_argument("--most", type=int, default=20, help="maximum number of errors to print")
-    parser.add_argument("--keep", metavar="FOLDER", help="save the runs with errors there")
+    parser.add_argument("--keep", metavar="DIR", help="save the runs with errors there")
     parser.add_argument("--corrupt", action="store_true", help="test the checks: report which ones detect a corrupted trace")
     options = parser.parse_args()
 

@@ -111,8 +111,8 @@ def section_errors(text, trials, until_us):
     yield from reports.markdown_errors(reports.with_headings(text), trial.metrics, until_us)
 
 
-def report_errors(folder, table):
-    markdown, page = ((folder / name).read_text("utf-8") for name in ("report.md", "report.html"))
+def report_errors(directory, table):
+    markdown, page = ((directory / name).read_text("utf-8") for name in ("report.md", "report.html"))
     overview, *sections = re.split(r"^### ", markdown, flags=re.M)
     yield from require(counts(sum(table.values(), [])) in overview, "the counts", table)
     yield from table_errors(reports.plain_text(overview).splitlines(), table)
@@ -136,19 +136,19 @@ def random_comparison(rng, seed):
 def check(run, seed, read):
     scenario, labels, program = random_comparison(run.random, seed)
     count = run.random.choice([1, 1, 2, 3, 4])
-    (run.folder / "random.ring").write_text(scenario)
+    (run.directory / "random.ring").write_text(scenario)
 
     def compare(*options):
         return runs.ringleader("run", "random.ring", "--engine", "sim", "--seeds", f"{seed}..{seed + count - 1}", *options,
-                               *(word for label in labels for word in ("--with", label)), *program, cwd=run.folder).stdout
+                               *(word for label in labels for word in ("--with", label)), *program, cwd=run.directory).stdout
 
     rows, table = json.loads(compare("--format", "json"))["runs"], {label: [] for label in labels}
     for row in rows:
         option = ["--set", row["group"]] if row["group"].startswith("hop") else ["--" + row["group"]]
-        alone = runs.Run(run.name, run.folder)
+        alone = runs.Run(run.name, run.directory)
         alone.execute(scenario, ["--seed", row["seed"], *option, *program])
         table[row["group"]].append(Trial(alone, row, read))
         yield from table[row["group"]][-1].errors()
 
     yield from table_errors(compare("--report", "report.md", "--report", "report.html").splitlines(), table)
-    yield from report_errors(run.folder, table)
+    yield from report_errors(run.directory, table)

@@ -204,9 +204,9 @@ def check(run, cluster):
         run.rerun("-q", *options)
         metrics = Metrics(cluster, run.result["t_us"])
     else:
-        runs.ringleader("explain", run.trace, *options, cwd=run.folder)
+        runs.ringleader("explain", run.trace, *options, cwd=run.directory)
         metrics = Metrics(cluster, cluster.length_us)
 
-    markdown = (run.folder / "report.md").read_text("utf-8")
+    markdown = (run.directory / "report.md").read_text("utf-8")
     yield from markdown_errors(markdown, metrics)
-    yield from html_errors((run.folder / "report.html").read_text("utf-8"), markdown, metrics)
+    yield from html_errors((run.directory / "report.html").read_text("utf-8"), markdown, metrics)

@@ -33,24 +33,24 @@ def ringleader(*words, cwd=None, stdin=""):
 
 def screen(run, t_us, size="80x24", name="-"):
     """Returns the dashboard at this time of the trace, as it is written to a file of this name."""
-    done = ringleader(run.trace, "--at", f"{t_us}us", "--size", size, "--no-terminal", "--keys", "-", stdin=f"screen {name}\n", cwd=run.folder)
-    return done.stdout if name == "-" else (run.folder / name).read_text("utf-8")
+    done = ringleader(run.trace, "--at", f"{t_us}us", "--size", size, "--no-terminal", "--keys", "-", stdin=f"screen {name}\n", cwd=run.directory)
+    return done.stdout if name == "-" else (run.directory / name).read_text("utf-8")
 
 
 class Run:
-    """A trace in its own folder.  `words` is the command line and `output` its output; both are None for a
+    """A trace in its own directory.  `words` is the command line and `output` its output; both are None for a
     recording.
     """
 
-    def __init__(self, name, folder):
-        self.name, self.folder = name, Path(folder)
-        self.trace = str(self.folder / "run.jsonl")
+    def __init__(self, name, directory):
+        self.name, self.directory = name, Path(directory)
+        self.trace = str(self.directory / "run.jsonl")
         self.words = self.output = self.exit_code = None
         self.random = random.Random(name)  # for checks that sample, such as a time to inspect
 
     def rerun(self, *options):
         """Repeats the run with further options, such as --format junit.  Not for recordings."""
-        return ringleader(self.words[0], *options, *self.words[1:], cwd=self.folder)
+        return ringleader(self.words[0], *options, *self.words[1:], cwd=self.directory)
 
     @functools.cached_property
     def result(self):
@@ -58,7 +58,7 @@ class Run:
         return json.loads(self.rerun("--format", "json").stdout)["runs"][0]
 
     def execute(self, scenario, words):
-        (self.folder / "random.ring").write_text(scenario)
+        (self.directory / "random.ring").write_text(scenario)
         self.words = ["run", "random.ring", "--engine", "sim", *map(str, words)]
         done = self.rerun("--trace", "run.jsonl")
         if done.returncode not in (0, 1, 3):
@@ -174,9 +174,9 @@ def run_program(run, seed, command, nodes, random_fault=fault):
     run.execute(scenario(rng, nodes, True, random_fault), words + ["--", *command])
 
 
-def compile_nodes(folder):
-    """Builds fickle.c into a folder, which must be the parent of the runs' folders."""
-    subprocess.run(["cc", "-o", Path(folder) / "fickle", HERE / "fickle.c"], check=True)
+def compile_nodes(directory):
+    """Builds fickle.c into a directory, which must be the parent of the runs' directories."""
+    subprocess.run(["cc", "-o", Path(directory) / "fickle", HERE / "fickle.c"], check=True)
 
 
 def run_fickle(run, seed):
@@ -201,9 +201,9 @@ def recordings():
     return sorted(path.name.removesuffix(".jsonl.gz") for path in (HERE / "recorded").glob("*.jsonl.gz"))
 
 
-def make(name, folder):
-    """Returns the Run of this name.  `folder` is new and empty."""
-    run = Run(name, folder)
+def make(name, directory):
+    """Returns the Run of this name.  `directory` is new and empty."""
+    run = Run(name, directory)
     kind, _, seed = name.partition(":")
     if kind in KINDS:
         KINDS[kind](run, int(seed))

@@ -48,25 +48,25 @@ def check(run, seed, read):
     options, program = random_options(run.random, seed)
 
     def test(*words):
-        return runs.ringleader("test", "--only", "random", "-j", 1, *words, *options, *program, cwd=run.folder).stdout
+        return runs.ringleader("test", "--only", "random", "-j", 1, *words, *options, *program, cwd=run.directory).stdout
 
     entry = json.loads(test("--seeds", f"{seed * SEEDS}..{(seed + 1) * SEEDS - 1}", "--keep", "saved", "--format", "json"))["runs"][0]
     if entry["exit"] == 0:
         return
 
     name = f"seed-{entry['seed']}"
-    cluster = read(run.folder / "saved" / f"{name}.jsonl")
+    cluster = read(run.directory / "saved" / f"{name}.jsonl")
     metrics = Metrics(cluster, entry["t_us"])
     yield from violation_errors(cluster)
     yield from verdict.json_errors(entry, metrics)
     yield from text_errors(test("--seed", entry["seed"], "--report", "report.md"), metrics)
-    yield from reports.timeline_errors((run.folder / "report.md").read_text("utf-8"), cluster, entry["t_us"])
+    yield from reports.timeline_errors((run.directory / "report.md").read_text("utf-8"), cluster, entry["t_us"])
 
-    rerun = json.loads(runs.ringleader("run", "--format", "json", f"saved/{name}.ring", *program, cwd=run.folder).stdout)["runs"][0]
+    rerun = json.loads(runs.ringleader("run", "--format", "json", f"saved/{name}.ring", *program, cwd=run.directory).stdout)["runs"][0]
     yield from require(all(rerun[key] == entry[key] for key in ("exit", "summary", "failures")), "`run` of its scenario agrees")
 
     whole = json.loads(test("--seed", entry["seed"], "--set", "shrink=no", "--keep", "found", "--format", "json"))
-    trace = run.folder / "found" / f"{name}.jsonl"
+    trace = run.directory / "found" / f"{name}.jsonl"
     yield from require(read(trace).violations[0]["property"] == cluster.violations[0]["property"], "it still violates the same property")
     if not program:
         yield from situation_errors(whole["totals"]["situation_bits"], trace, read)

@@ -19,15 +19,15 @@ ROW = re.compile(r"  (\S+) .*  (PASS|FAIL|SKIP|OPEN)$")
 
 def build_baseline():
     """Returns the program of that commit, built with its default flags."""
-    folder = Path(f"build/baseline-{BASELINE}").resolve()
-    if not (folder / "Makefile").exists():
+    directory = Path(f"build/baseline-{BASELINE}").resolve()
+    if not (directory / "Makefile").exists():
         archive = subprocess.check_output(["git", "archive", BASELINE])
-        folder.mkdir(parents=True, exist_ok=True)
-        subprocess.run(["tar", "-x"], input=archive, cwd=folder, check=True)
+        directory.mkdir(parents=True, exist_ok=True)
+        subprocess.run(["tar", "-x"], input=archive, cwd=directory, check=True)
 
     environment = {name: os.environ[name] for name in ("PATH", "HOME", "CC") if name in os.environ}
-    subprocess.check_output(["make", f"-j{os.cpu_count()}"], cwd=folder, env=environment)
-    return folder / "build/ringleader"
+    subprocess.check_output(["make", f"-j{os.cpu_count()}"], cwd=directory, env=environment)
+    return directory / "build/ringleader"
 
 
 class Survey:
@@ -35,9 +35,9 @@ class Survey:
 
     def __init__(self, program, *words):
         began_s = time.monotonic()
-        with tempfile.TemporaryDirectory() as folder:
+        with tempfile.TemporaryDirectory() as directory:
             command = [program, "survey", "-q", *words]
-            with subprocess.Popen(command, cwd=folder, stdout=subprocess.PIPE, text=True) as process:
+            with subprocess.Popen(command, cwd=directory, stdout=subprocess.PIPE, text=True) as process:
                 rows = filter(None, map(ROW.match, process.stdout))
                 self.rows = {row[1]: time.monotonic() - began_s for row in rows}
             self.total_s = time.monotonic() - began_s
@@ -75,10 +75,10 @@ def lock(baseline):
 
 def instructions_per_event(program, arguments):
     """Each event is one call of state_event(). The instructions are those of the whole command."""
-    with tempfile.TemporaryDirectory() as folder:
+    with tempfile.TemporaryDirectory() as directory:
         callgrind = ["valgrind", "-q", "--tool=callgrind", "--compress-strings=no", "--callgrind-out-file=out"]
-        subprocess.check_output([*callgrind, program, *arguments.split()], cwd=folder)
-        profile = Path(folder, "out").read_text()
+        subprocess.check_output([*callgrind, program, *arguments.split()], cwd=directory)
+        profile = Path(directory, "out").read_text()
 
     calls = re.findall(r"^cfn=state_event(?:'\d+)?\ncalls=(\d+)", profile, re.MULTILINE)
     return int(re.search(r"^totals: (\d+)", profile, re.MULTILINE)[1]) / sum(map(int, calls))

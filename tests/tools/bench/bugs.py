@@ -26,7 +26,7 @@ RINGLEADER = os.environ.get("RINGLEADER", "build/ringleader")
 CAP_S = 30
 SEEDS_APART = 100000
 
-# The folders of tests/data/bugs, each with its program.
+# The directories of tests/data/bugs, each with its program.
 COLLECTIONS = {"raft": "raft.py", "paxos-lease": "paxos_lease.py", "zab": "zab.py", "store-lock": "store_lock.py"}
 
 CRASHES = {"release-raises"}
@@ -39,9 +39,9 @@ def node(path, *arguments):
     return ["--", sys.executable, "-S", f"tests/data/{path}", *arguments]
 
 
-def bugs_of(folder):
-    names = sorted(path.stem for path in Path("tests/data/bugs", folder, "scenarios").glob("*.ring"))
-    program = f"bugs/{folder}/{COLLECTIONS[folder]}"
+def bugs_of(directory):
+    names = sorted(path.stem for path in Path("tests/data/bugs", directory, "scenarios").glob("*.ring"))
+    program = f"bugs/{directory}/{COLLECTIONS[directory]}"
     return {name: ["-n", "3..5", "--recover", "2s", *node(program, name)] for name in names}
 
 
@@ -168,7 +168,7 @@ def measure(pool, part, bugs):
 
 
 def main():
-    parts = {**{folder: bugs_of(folder) for folder in COLLECTIONS},
+    parts = {**{directory: bugs_of(directory) for directory in COLLECTIONS},
              "others": other_programs(), "rules": broken_rules()}
     with ThreadPoolExecutor(int(os.environ.get("JOBS", os.cpu_count()))) as pool:
         for part in os.environ.get("PARTS", "").split() or parts:

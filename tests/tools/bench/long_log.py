@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""long_log.py KIND SERIES BYTES FOLDER: long logs made from one of tests/data/logs/series.
+"""long_log.py KIND SERIES BYTES DIR: long logs made from one of tests/data/logs/series.
 
 The kinds are
     quiet      before the series, the lines that no rule matches, repeated on many days
@@ -101,7 +101,7 @@ def busy_lines(series, now, byte_count):
         yield lines
 
 
-def main(kind, series, byte_count, folder):
+def main(kind, series, byte_count, directory):
     logs = {path.stem: gzip.decompress(path.read_bytes()).decode()
             for path in sorted(pathlib.Path("tests/data/logs/series", series).glob("*.log.gz"))}
     day = day_of(logs["A.log"])
@@ -112,9 +112,9 @@ def main(kind, series, byte_count, folder):
     is_busy = kind == "busy"
     days = 0 if is_busy else byte_count // sum(map(len, repeated.values()))
 
-    folder.mkdir(parents=True, exist_ok=True)
+    directory.mkdir(parents=True, exist_ok=True)
     for name, text in logs.items():
-        with open(folder / name, "w", encoding="utf-8") as out:
+        with open(directory / name, "w", encoding="utf-8") as out:
             out.writelines(on_earlier_days(repeated[name], day, days))
             out.write(text)
             if is_busy and name == "A.log":

@@ -820,7 +820,7 @@ TEST(too_many_lines_are_rejected_with_the_limit) {
                 "2049:1: too many timed lines: a scenario holds at most 2048");
 }
 
-TEST(a_name_taken_from_a_file_names_no_folder_and_is_cut_between_characters) {
+TEST(a_name_taken_from_a_file_names_no_dir_and_is_cut_between_characters) {
     reprinted("", 0, "a/b%c");
     EXPECT_TEXT(scenario.header.name, "a_b_c");
     reprinted("", 0, text_temp("%0*d€", NAME_BYTES - 2, 0));

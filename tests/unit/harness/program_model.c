@@ -56,7 +56,7 @@ static void check_program(const char *command, struct explore_config config) {
 
 static void check_seed(int seed, struct explore_config config, bool reduce) {
     static char command[300];
-    const char *node = text_temp("%s/mistaken", the_launcher()->folder);
+    const char *node = text_temp("%s/mistaken", the_launcher()->dir);
     if (access(node, X_OK) != 0)
         assert_int_equal(system(text_temp("cc -o %s tests/data/nodes/random-bugs.c", node)), 0);
     snprintf(command, sizeof command, "exec %s %d", node, seed);

@@ -30,7 +30,7 @@ struct fake {
 
 static struct {
     atomic_int begun, running;
-    char folder[sizeof programs_launcher.folder];
+    char dir[sizeof programs_launcher.dir];
 } * shared;
 
 static void *pool;
@@ -41,7 +41,7 @@ static void run_fake(const struct campaign *unused, struct campaign_run *run) {
     struct fake *fake = run->private_data;
     (void)unused;
     fake->found_running += ++shared->running;
-    text_copy(shared->folder, sizeof shared->folder, programs_launcher.folder);
+    text_copy(shared->dir, sizeof shared->dir, programs_launcher.dir);
     run->spec.on_phase("failover");
     printf("job %d", ++shared->begun);
 
@@ -156,7 +156,7 @@ TEST(the_number_of_jobs_overrides_the_cost) {
     assert_int_equal(fake_at(1)->found_running, 2);
 }
 
-TEST(a_worker_that_dies_costs_only_its_job_and_leaves_no_folder) {
+TEST(a_worker_that_dies_costs_only_its_job_and_leaves_no_dir) {
     open_pool(1);
     add((struct fake){ .dies = true });
     add((struct fake){ 0 });
@@ -165,7 +165,7 @@ TEST(a_worker_that_dies_costs_only_its_job_and_leaves_no_folder) {
     EXPECT_TEXT(jobs[0]->run.result.info.text,
                 "the run was not finished: its process was killed[...]");
     assert_false(jobs[0]->is_fatal);
-    assert_int_equal(access(shared->folder, F_OK), -1);
+    assert_int_equal(access(shared->dir, F_OK), -1);
 
     assert_int_equal(next_ended(), 1);
     assert_string_equal(jobs[1]->output, "job 2");

@@ -1,4 +1,4 @@
-/* Tests reading whole logs: line order, repetitions, and files, archives and folders. */
+/* Tests reading whole logs: line order, repetitions, and files, archives and directories. */
 #include <fcntl.h>
 #include <unistd.h>
 #include <zstd.h>
@@ -165,7 +165,7 @@ TEST(no_match_is_missed_among_many_lines_that_nearly_match) {
     assert_int_equal(end_log()->logs->fact_count, ROUNDS);
 }
 
-/* ---- files and folders ---- */
+/* ---- files and directories ---- */
 
 static void members_of(const char *line, struct text *out) {
     char *rest = text_temp("%s", line);
@@ -181,7 +181,7 @@ static void members_of(const char *line, struct text *out) {
     }
 }
 
-TEST(the_names_of_files_and_folders_show_whose_logs_they_are) {
+TEST(the_names_of_files_and_dirs_show_whose_logs_they_are) {
     SCRIPT(members_of,
            "x/A.log x/A.sentinel.log x/B.log.1 x/B.log-20261223.zst => A A B B\n"
            "A.log A.sentinel.log A.log.2.gz                       => A A A\n"
@@ -203,18 +203,18 @@ TEST(the_names_of_files_and_folders_show_whose_logs_they_are) {
            "/x/.log                                               => .log\n");
 }
 
-static char folder[] = "/tmp/logs_files.XXXXXX";
+static char dir[] = "/tmp/logs_files.XXXXXX";
 
-static void remove_folder(void) {
-    (void)!system(text_temp("rm -r %s", folder));
+static void remove_dir(void) {
+    (void)!system(text_temp("rm -r %s", dir));
 }
 
 /* Creates A.log, which is too long for a single read, and a compressed copy named `zstd`. */
-static void enter_folder(void) {
+static void enter_dir(void) {
     static char text[6000 * 40], packed[sizeof text];
     if (*text != '\0')
         return;
-    assert_true(mkdtemp(folder) != NULL && chdir(folder) == 0 && atexit(remove_folder) == 0);
+    assert_true(mkdtemp(dir) != NULL && chdir(dir) == 0 && atexit(remove_dir) == 0);
     struct text log = text_init(text, sizeof text);
     for (unsigned i = 0; i < 6000; i++)
         text_addf(&log, "%s %u\n", date_of(MARCH_5_US + i * US_PER_S), i * 2654435761u);
@@ -226,7 +226,7 @@ static void enter_folder(void) {
 
 /* "$ COMMAND" runs a setup command.  Any other line is a path to read. */
 static void open_path(const char *line, struct text *out) {
-    enter_folder();
+    enter_dir();
     if (consume(&line, "$")) {
         assert_int_equal(system(line), 0);
         return;
@@ -248,7 +248,7 @@ static void open_path(const char *line, struct text *out) {
 }
 
 TEST(an_archive_is_recognised_by_its_bytes_and_read_as_far_as_it_goes) {
-    enter_folder();
+    enter_dir();
     FOR_EACH (packer, "zstd", "gzip", "xz", "bzip2") {
         const char *pack = text_temp("%s -1 < A.log > %s 2> /dev/null", packer, packer);
         if (!text_equal(packer, "zstd") && system(pack) != 0) {
@@ -265,7 +265,7 @@ TEST(an_archive_is_recognised_by_its_bytes_and_read_as_far_as_it_goes) {
 
 TEST(bytes_that_the_caller_has_read_already_count) {
     char head[3];
-    enter_folder();
+    enter_dir();
     const int fd = open("zstd", O_RDONLY);
     assert_int_equal(read(fd, head, sizeof head), sizeof head);
     assert_int_equal(load_rules(FEW_RULES), ERR_NONE);
@@ -281,9 +281,9 @@ TEST(a_file_that_is_not_a_log_is_rejected_with_the_reason) {
                       "w       => bad trace: w has no time stamp in a form that ringleader knows\n"
                       "b       => bad trace: b is not a log: it is not text\n"
                       "z       => bad trace: z is a damaged archive\n"
-                      "t       => bad trace: t is a tar archive: unpack it and name the folder\n"
+                      "t       => bad trace: t is a tar archive: unpack it and name the directory\n"
                       "n.csv   => bad trace: n.csv is not a log\n"
-                      "none    => bad trace: none is a folder without logs\n"
+                      "none    => bad trace: none is a directory without logs\n"
                       "few     => bad trace: few/e is empty, and no other file is a log\n"
                       "nowhere => bad usage: cannot open nowhere: No such file or directory\n");
 }
@@ -338,7 +338,7 @@ TEST(the_facts_have_a_limit_to_which_repetitions_do_not_count) {
     EXPECT_TEXT(info.text, "with a.log, the logs say more than 500000 things [...]");
 }
 
-TEST(a_folder_is_read_recursively_and_each_file_once) {
+TEST(a_dir_is_read_recursively_and_each_file_once) {
     SCRIPT(open_path,
            "$ mkdir -p f/a f/b; cp A.log f/a/e.log; cp zstd f/b/e.log.1; tail A.log > f/b/e.log\n"
            "$ cp A.log f/truth.csv; tail -c 3000 zstd > f/db\n"

@@ -58,7 +58,7 @@ AFTER_EACH_TEST {
     pool_close(launcher.pool);
     launcher.pool = NULL;
     close_launcher();
-    launcher.folder_count = 0;
+    launcher.dir_count = 0;
 }
 
 static void put(struct event_sink *sink, const struct event *event) {
@@ -165,7 +165,7 @@ static struct process_pool *run_twice(const char *node) {
 TEST(a_process_is_reused_but_not_within_its_run) {
     assert_int_equal(pool_blocker(run_twice(plain)), BLOCKER_NONE);
     assert_true(count(&first, EVENT_START) > NODES);
-    assert_int_equal(launcher.folder_count, count(&first, EVENT_START));
+    assert_int_equal(launcher.dir_count, count(&first, EVENT_START));
 }
 
 TEST(a_probe_excludes_a_process_that_retains_state) {
@@ -191,7 +191,7 @@ TEST(a_process_that_leaks_memory_is_replaced) {
         begin(&first, node, 1, LOCKSTEP_PLAIN);
         finish("1");
     }
-    assert_true(launcher.folder_count > NODES);
+    assert_true(launcher.dir_count > NODES);
 }
 
 TEST(files_stay_with_their_node_and_end_all_reuse) {

@@ -138,30 +138,30 @@ TEST(closing_a_launcher_times_out_if_the_cleanup_hangs) {
     assert_int_equal(process_wait(guard, NULL, TIMEOUT_MS * NS_PER_MS), guard);
 }
 
-TEST(neither_a_process_nor_a_folder_outlives_a_launcher_that_is_killed) {
+TEST(neither_a_process_nor_a_dir_outlives_a_launcher_that_is_killed) {
     int fds[2], report[2];
-    char folder[sizeof launcher.folder] = "";
+    char dir[sizeof launcher.dir] = "";
     need_linux();
     assert_int_equal(pipe2(fds, O_CLOEXEC) | pipe2(report, O_CLOEXEC), 0);
     const pid_t child = fork();
     assert_true(child >= 0);
     if (child == 0) {
         start_family(fds[1]);
-        (void)!write(report[1], launcher.folder, sizeof folder);
+        (void)!write(report[1], launcher.dir, sizeof dir);
         for (;;)
             (void)pause();
     }
     close(fds[1]);
     close(report[1]);
-    assert_int_equal(read(report[0], folder, sizeof folder), sizeof folder);
-    assert_int_equal(access(folder, F_OK), 0);
+    assert_int_equal(read(report[0], dir, sizeof dir), sizeof dir);
+    assert_int_equal(access(dir, F_OK), 0);
 
     kill(child, SIGKILL);
     assert_int_equal(waitpid(child, NULL, 0), child);
     assert_true(all_are_gone(fds[0], TIMEOUT_MS));
-    for (int ms = 0; ms < TIMEOUT_MS && access(folder, F_OK) == 0; ms++)
+    for (int ms = 0; ms < TIMEOUT_MS && access(dir, F_OK) == 0; ms++)
         (void)poll(NULL, 0, 1);
-    assert_int_not_equal(access(folder, F_OK), 0);
+    assert_int_not_equal(access(dir, F_OK), 0);
     close(fds[0]);
     close(report[0]);
 }

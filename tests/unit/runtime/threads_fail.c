@@ -85,7 +85,7 @@ TEST(each_thread_creation_and_each_allocation_may_fail) {
 TEST(too_few_descriptors_are_an_error_that_names_the_limit) {
     const struct trace_header header = header_of(10, QUORUM_ACTIVE, (struct timers){ 0 });
     const struct resources before = resources_now();
-    const int open = before.fds - 3; /* without ., .. and the folder itself */
+    const int open = before.fds - 3; /* without ., .. and the directory itself */
     struct rlimit limit;
     if (before.fds < 0)
         skip();

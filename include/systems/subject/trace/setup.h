@@ -13,7 +13,7 @@
 #include "systems/subject/trace/configuration.h"
 #include "systems/subject/trace/component.h"
 
-enum { PATTERN_BYTES = 200, ADAPTER_ADVICE_BYTES = 256, LOG_FOLDER_BYTES = 512 };
+enum { PATTERN_BYTES = 200, ADAPTER_ADVICE_BYTES = 256, LOG_DIR_BYTES = 512 };
 enum { APP_PROCESSES_MAX = 8 }; /* maximum number of --app options */
 #define STALE_ANY_US LIMIT_ZERO_US
 
@@ -129,8 +129,8 @@ struct system_setup {
     char optional_target[ACTION_LIST_BYTES], required_target[ACTION_LIST_BYTES];
     /* Operator actions before and after a fault of `survey`; see action_for_fault(). */
     char preparations[ACTION_LIST_BYTES], procedures[ACTION_LIST_BYTES];
-    bool moves_first_leader; /* if the first member leads, do a switchover during startup */
-    char log_folder[LOG_FOLDER_BYTES]; /* where the nodes' logs are saved; absolute or "" */
+    bool moves_first_leader;     /* if the first member leads, do a switchover during startup */
+    char log_dir[LOG_DIR_BYTES]; /* where the nodes' logs are saved; absolute or "" */
     enum system_quorum quorum;
     struct resources node_cost; /* from `# cost:`; all zero without that line */
     bool preempts;              /* a preferred node takes the leadership back when it returns */

@@ -124,7 +124,7 @@ def _is_complete(tree: Tree) -> bool:
 
 
 def _is_for_member(file: ConfigFile) -> bool:
-    """Also matches fragments, since Patroni accepts a folder of them."""
+    """Also matches fragments, since Patroni accepts a directory of them."""
     tree = _outline(file)
     has_sections = any(isinstance(tree.get(key), dict) for key in ("tags", "watchdog"))
     is_fragment = has_sections or "name" in tree or get_path(tree, "postgresql.connect_address")

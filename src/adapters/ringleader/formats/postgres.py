@@ -142,9 +142,9 @@ def libraries_in(value: object) -> list[str]:
 
 def is_installed(library: str) -> bool:
     server = attempt(program, "postgres")
-    folders = "lib", "lib/postgresql", "lib64/pgsql"
+    directories = "lib", "lib/postgresql", "lib64/pgsql"
     return not server or any(
-        (server.parent.parent / folder / f"{library}.so").exists() for folder in folders
+        (server.parent.parent / directory / f"{library}.so").exists() for directory in directories
     )
 
 

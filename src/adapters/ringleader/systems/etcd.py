@@ -160,7 +160,7 @@ class Etcd(System):
 
     --config takes etcd's YAML, or files of ETCD_* variables, which are layered in order.
     `initial-cluster` decides the number of nodes, and each file goes to the member that it names.
-    The command line takes any flag of etcd. A folder of `programs` needs `etcd`.
+    The command line takes any flag of etcd. A directory of `programs` needs `etcd`.
 
     Roles: leader, follower, candidate, learner, leaderless (a follower or learner that knows no
     leader), exited (as after a `wipe` or `remove`), and spare.

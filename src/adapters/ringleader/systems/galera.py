@@ -60,7 +60,7 @@ OPTION_RULES = Rules(
     },
 )
 
-PROVIDER_FOLDERS = "lib/galera", "lib64/galera-4", "lib"  # within an installation
+PROVIDER_DIRS = "lib/galera", "lib64/galera-4", "lib"  # within an installation
 STATUS = "show global status like 'wsrep%'"
 SAVED_STATE = DATA / "grastate.dat"
 SST_IN_PROGRESS = Marker("sst_in_progress", DATA)  # set by the state transfer script
@@ -227,16 +227,16 @@ class Galera(MysqlCluster):
             raise UsageError("mariabackup is not installed: sudo apt install mariadb-backup socat")
 
     def _provider(self) -> Path:
-        """Returns the provider library from a `programs` folder, or else from garbd's
+        """Returns the provider library from a `programs` directory, or else from garbd's
         installation."""
         prefixes = (
-            *(item.parent for item in self.program_folders),
+            *(item.parent for item in self.program_dirs),
             require_program("garbd").parents[1],
         )
-        folders = (
-            prefix / item for prefix in (*prefixes, Path("/usr")) for item in PROVIDER_FOLDERS
+        directories = (
+            prefix / item for prefix in (*prefixes, Path("/usr")) for item in PROVIDER_DIRS
         )
-        libraries = [folder / "libgalera_smm.so" for folder in folders]
+        libraries = [directory / "libgalera_smm.so" for directory in directories]
         return next(filter(Path.exists, libraries), libraries[-1])
 
     def _server_command(self) -> list[str]:

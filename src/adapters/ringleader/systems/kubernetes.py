@@ -146,7 +146,7 @@ class Kubernetes(System):
 
     --config takes a KubeSchedulerConfiguration, and the scheduler's Pod, of which only the flags
     count. A scheduler has at most one of each, and they do not decide the number of nodes. The
-    command line takes any flag of kube-scheduler. A folder of `programs` needs kube-scheduler,
+    command line takes any flag of kube-scheduler. A directory of `programs` needs kube-scheduler,
     kube-apiserver or etcd.
 
     A store is only the API server with its etcd, and takes flags of kube-apiserver, but no file. It

@@ -130,10 +130,10 @@ def bind(source: str | Path, target: str | Path) -> None:
     run_program("mount", "--rbind", source, target)
 
 
-def mount_folders() -> None:
+def mount_dirs() -> None:
     """Bind-mounts Pacemaker's fixed paths. A node has only one user, so `hacluster` is root."""
-    for folder in "cib", "pengine", "cores", "blackbox":
-        (NODE_DIR / "pacemaker" / folder).mkdir(parents=True, exist_ok=True)
+    for directory in "cib", "pengine", "cores", "blackbox":
+        (NODE_DIR / "pacemaker" / directory).mkdir(parents=True, exist_ok=True)
     write_lines(RUN_DIR / "passwd", ["root:x:0:0::/:/bin/sh", "hacluster:x:0:0::/:/bin/sh"])
     write_lines(RUN_DIR / "group", ["root:x:0:", "haclient:x:0:hacluster"])
 
@@ -145,25 +145,25 @@ def mount_folders() -> None:
         bind("/dev/null", "/proc/sysrq-trigger")
 
 
-def shadow(folder: Path) -> Path:
-    """Overlays `folder` with a node-local copy that links to its entries. Returns the path at which
+def shadow(directory: Path) -> Path:
+    """Overlays `directory` with a node-local copy that links to its entries. Returns the path at which
     files can be added."""
-    real, overlay = RUN_DIR / f"real-{folder.name}", RUN_DIR / folder.name
+    real, overlay = RUN_DIR / f"real-{directory.name}", RUN_DIR / directory.name
     real.mkdir()
     overlay.mkdir()
-    bind(folder, real)
+    bind(directory, real)
     for entry in real.iterdir():
-        if entry.is_dir():  # relative links out of the folder must keep working
+        if entry.is_dir():  # relative links out of the directory must keep working
             (overlay / entry.name).mkdir()
             bind(entry, overlay / entry.name)
         else:
             (overlay / entry.name).symlink_to(entry.readlink() if entry.is_symlink() else entry)
-    bind(overlay, folder)
+    bind(overlay, directory)
     return overlay
 
 
 def install_agents() -> None:
-    """Installs our agents in the fixed folders that Pacemaker searches."""
+    """Installs our agents in the fixed directories that Pacemaker searches."""
     write_launcher(shadow(Path("/usr/sbin")) / FENCE_AGENT, fence_agent.__name__)
 
     provider = shadow(OCF_AGENTS) / SERVICE_PROVIDER
@@ -436,7 +436,7 @@ class Pacemaker(VirtualIpSystem):
             return Server(["corosync-qnetd", "-f", "-s", "off"]).run()
 
         require_same_settings(self.properties)
-        mount_folders()
+        mount_dirs()
         install_agents()
         self._write_files()
         virtual_ip.start_service()

@@ -192,7 +192,7 @@ class Patroni(PostgresCluster):
     used. Every login is trusted, whatever pg_hba says. With a section `watchdog`, a simulated one
     reboots the node, which meets `expect fenced`.
 
-    `programs` takes a folder with patroni, one with all of PostgreSQL's programs, or both with a
+    `programs` takes a directory with patroni, one with all of PostgreSQL's programs, or both with a
     colon between. Patroni ignores settings that are newer than it is, and Patroni 4 raises the
     short ttl to 20 s. `upgrade-to` takes any Patroni, and a minor release of PostgreSQL.
 

@@ -49,7 +49,7 @@ from ringleader.node import (
     write_lines,
 )
 from ringleader.process import Process, run_program
-from ringleader.programs import find_folders
+from ringleader.programs import find_dirs
 from ringleader.proxy import Proxy, http_check, port_of, proxies
 from ringleader.server import RESTART_RULES, Server, start_server, stop_server
 from ringleader.settings import Tree, merge, pick, redact_values, seconds, with_prefix
@@ -264,7 +264,7 @@ class Vault(System):
     others are merged as by Vault: a later `storage` replaces an earlier one as a whole. Several
     listeners become one. `retry_join` names only seeds, so -n decides the number of nodes. The
     storage may also be consul or etcd, whose servers run on the witnesses, or on each member if
-    there are no witnesses. A folder of `programs` needs `vault`, or the server of that storage.
+    there are no witnesses. A directory of `programs` needs `vault`, or the server of that storage.
 
     The command line takes the parameters of the storage, and after `listener.`, `server.` and
     `autopilot.` those of the listener, of the top level, and of `autopilot set-config`.
@@ -328,7 +328,7 @@ class Vault(System):
         used = ["vault"] if self.has_raft else ["vault", self.storage]
         for option, value in ("programs", self.programs), ("upgrade-to", self.upgrade_to):
             if value:
-                find_folders(option, value, used)
+                find_dirs(option, value, used)
 
         is_short = USE_SHORT_TIMEOUTS and self.has_raft
         self.parameters = merge(

@@ -98,17 +98,17 @@ def version_in(text: str) -> str:
     return f"ZooKeeper {number[0]}"
 
 
-def release_jars(folder: Path) -> list[Path]:
-    """Returns the jars of a release, given its folder, its lib or its bin. The server's comes last,
+def release_jars(directory: Path) -> list[Path]:
+    """Returns the jars of a release, given its directory, its lib or its bin. The server's comes last,
     because its manifest may name installed jars, which must not replace those of the release."""
-    for root in folder, folder.parent:
+    for root in directory, directory.parent:
         jars = sorted([*root.glob("*.jar"), *root.glob("lib/*.jar")])
         versions = {version_in(jar.name) for jar in jars if jar.match(SERVER_JAR)}
         if len(versions) > 1:
             raise UsageError(f"{root} has the jars of several releases of ZooKeeper")
         if versions:
             return sorted(jars, key=lambda jar: jar.match(SERVER_JAR))
-    raise UsageError(f"there is no lib/zookeeper-VERSION.jar in {folder} or beside it")
+    raise UsageError(f"there is no lib/zookeeper-VERSION.jar in {directory} or beside it")
 
 
 def entry_path(node: str) -> Path:
@@ -210,7 +210,7 @@ class ZooKeeper(System):
 
     The lines `server.N` decide the number of nodes and the observers, also from the dynamic file
     that zoo.cfg names. As in ZooKeeper, they win over a file's peerType. A node has one zoo.cfg. Of
-    several, each goes to the server whose entry is 0.0.0.0. A folder of `programs` is an unpacked
+    several, each goes to the server whose entry is 0.0.0.0. A directory of `programs` is an unpacked
     release, or its bin or lib, and needs only Java.
 
     A name that ZooKeeper does not know is no error: it becomes a system property. With
@@ -267,7 +267,7 @@ class ZooKeeper(System):
 
     def jars(self) -> list[Path]:
         """Returns the class path, which ends in the server's jar."""
-        if releases := [release_jars(folder) for folder in self.program_folders]:
+        if releases := [release_jars(directory) for directory in self.program_dirs]:
             return releases[0]
 
         for server in INSTALLED_JARS.glob(SERVER_JAR):

@@ -289,7 +289,7 @@ static const char *explain_reason(const char *reason) {
     static const char *const reasons[][2] = {
         { "address", "The nodes had their own names, network and ports." },
         { "peers", "The test's nodes formed one new cluster of their own." },
-        { "path", "Only the files and folders of the run were used." },
+        { "path", "Only the files and directories of the run were used." },
         { "certificate", "The certificates and keys of other machines were not used." },
         { "command", "A command that was written for other machines could do harm." },
         { "process",

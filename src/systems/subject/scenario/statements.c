@@ -65,7 +65,7 @@ static bool check_action(const struct system_setup *setup, const char *action,
                               system, available.data);
 
     if (action_restarts_node(action))
-        return statement_fail(error, 1, "`%s` needs the system's option upgrade-to=FOLDER", action);
+        return statement_fail(error, 1, "`%s` needs the system's option upgrade-to=DIR", action);
 
     const char *suggestion = text_closest_match(action, names, (size_t)offered.count);
     if (suggestion != NULL)

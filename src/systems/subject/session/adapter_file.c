@@ -35,7 +35,7 @@
 #include "systems/system.h"
 
 #define VERB_TIMEOUT_NS (60 * NS_PER_S) /* for verbs that run outside the sandboxes */
-#define PYTHON_FOLDER "python"          /* in package_folder() */
+#define PYTHON_DIR "python"             /* in package_dir() */
 enum { SCRIPT_METADATA_BYTES = 2048, IMPORTS_BYTES = 16384, VERB_OUTPUT_BYTES_MAX = 4 << 20 };
 
 /* ---- lookup ---- */
@@ -165,15 +165,14 @@ bool adapter_file_find(const char *command, struct adapter_file *out) {
 
 void adapter_file_add_path(const struct adapter_file *file, struct text *out) {
     const struct metadata_value install = adapter_file_value(file, "install");
-    const char *folder = strstr(install.data, " -p "), *home = getenv("HOME"),
-               *path = getenv("PATH");
-    if (folder != NULL)
-        folder += strlen(" -p ");
-    if (folder != NULL && home != NULL) {
-        if (folder[0] == '~')
+    const char *dir = strstr(install.data, " -p "), *home = getenv("HOME"), *path = getenv("PATH");
+    if (dir != NULL)
+        dir += strlen(" -p ");
+    if (dir != NULL && home != NULL) {
+        if (dir[0] == '~')
             text_add(out, home);
-        folder += folder[0] == '~';
-        text_add_n(out, folder, strcspn(folder, " "));
+        dir += dir[0] == '~';
+        text_add_n(out, dir, strcspn(dir, " "));
         text_add(out, "/bin:");
     }
 
@@ -185,20 +184,20 @@ void adapter_file_add_path(const struct adapter_file *file, struct text *out) {
 
 /* A worker uses the package that its parent has unpacked and compiled, so it also shares the
  * parent's cached results. */
-static const char *package_folder(void) {
+static const char *package_dir(void) {
     const struct launcher *launcher = &programs_launcher;
-    return launcher->parent_folder[0] != '\0' ? launcher->parent_folder : launcher->folder;
+    return launcher->parent_dir[0] != '\0' ? launcher->parent_dir : launcher->dir;
 }
 
 static enum err unpack_package(struct err_info *info) {
-    if (package_folder() != programs_launcher.folder)
+    if (package_dir() != programs_launcher.dir)
         return ERR_NONE;
 
     enum err err = ERR_NONE;
     for (const struct builtin *row = python_files; err == ERR_NONE && row->name != NULL; row++) {
         struct text path = text_local(PATH_MAX);
         struct builtin file = *row;
-        file.name = text_temp(PYTHON_FOLDER "/%s", row->name);
+        file.name = text_temp(PYTHON_DIR "/%s", row->name);
         err = programs_unpack(&file, "", &path, info);
     }
 
@@ -216,9 +215,9 @@ static void add_program(const struct adapter_file *file, struct text *out) {
 
     text_add_posix_quoted(out, has_interpreter ? interpreter.data : "python3");
     text_add_char(out, ' ');
-    text_add_posix_quoted(out, file->builtin != NULL ? package_folder() : file->path);
+    text_add_posix_quoted(out, file->builtin != NULL ? package_dir() : file->path);
     if (file->builtin != NULL)
-        text_addf(out, "/" PYTHON_FOLDER "/run.py %s", file->builtin->name);
+        text_addf(out, "/" PYTHON_DIR "/run.py %s", file->builtin->name);
 }
 
 enum err adapter_file_format_command(const struct adapter_file *file, const char *verb,
@@ -227,8 +226,8 @@ enum err adapter_file_format_command(const struct adapter_file *file, const char
     const enum err err = file->is_class ? unpack_package(info) : ERR_NONE;
     if (file->is_class) {
         text_add(&text, "PYTHONPATH=");
-        text_add_posix_quoted(&text, package_folder());
-        text_add(&text, "/" PYTHON_FOLDER "${PYTHONPATH:+:$PYTHONPATH} ");
+        text_add_posix_quoted(&text, package_dir());
+        text_add(&text, "/" PYTHON_DIR "${PYTHONPATH:+:$PYTHONPATH} ");
     }
 
     text_add(&text, "exec ");

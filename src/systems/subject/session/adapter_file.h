@@ -63,8 +63,9 @@ enum err adapter_file_apply_default(const struct adapter_file *file, enum settin
                                     bool has_default_timeouts, struct settings *out,
                                     struct err_info *info);
 
-/* Appends the PATH for the adapter's commands.  If the `install` line names a folder (-p FOLDER),
- * its bin comes first, so that no environment has to be activated.  The sbin folders come last. */
+/* Appends the PATH for the adapter's commands.  If the `install` line names a directory (-p DIR),
+ * its bin comes first, so that no environment has to be activated.  The sbin directories come last.
+ */
 void adapter_file_add_path(const struct adapter_file *file, struct text *out);
 /* Formats the shell command "PYTHONPATH=... exec FILE VERB OPTIONS".  programs_launcher must be
  * open.  Returns the errors of programs_unpack(). */

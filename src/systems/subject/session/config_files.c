@@ -26,7 +26,7 @@ static const char *read_text(const char *path, char *text) {
     if (stat(path, &status) != 0)
         return errno == ENOENT ? "there is no such file" : strerror(errno);
     if (S_ISDIR(status.st_mode))
-        return "this is a folder; give --config once for each file";
+        return "this is a directory; give --config once for each file";
     if (!S_ISREG(status.st_mode))
         return "this is a pipe or a device; save the text in a file, so that the run can be "
                "repeated";
@@ -65,7 +65,7 @@ static enum err read_once(const char *path, const char **out, struct err_info *i
     return *out != NULL ? ERR_NONE : err_describe(info, ERR_NO_MEMORY, "out of memory");
 }
 
-/* Each copy has a folder of its own, since two files may have the same name. */
+/* Each copy has a directory of its own, since two files may have the same name. */
 static enum err copy_file(const char *path, int number, struct text *out, struct err_info *info) {
     const char *slash = strrchr(path, '/');
     struct builtin file = { .name = text_temp("config/%d/%s", number,

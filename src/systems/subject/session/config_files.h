@@ -4,8 +4,8 @@
 #include "core/base/error.h"
 #include "core/base/text.h"
 
-/* Copies the files into the folder of programs_launcher, which must be open, and appends the path
- * of each copy to `out` as a line.  `paths` has one path per line, each with an optional node
+/* Copies the files into the directory of programs_launcher, which must be open, and appends the
+ * path of each copy to `out` as a line.  `paths` has one path per line, each with an optional node
  * scope.  `home` replaces a tilde after a scope, and may be NULL.
  *
  * A sandbox may not be allowed to read the original.  Each file is read only once, so all runs of a

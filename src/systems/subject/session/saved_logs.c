@@ -1,4 +1,4 @@
-/* Creates the log folder and removes the logs of an earlier run. */
+/* Creates the log directory and removes the logs of an earlier run. */
 #include "systems/subject/session/saved_logs.h"
 
 #include <dirent.h>
@@ -23,13 +23,13 @@
 
 /* Returns the name of the next log file from an earlier run, such as A.log or A.sentinel.log, or
  * NULL.  That run may have had more nodes than this one. */
-static const char *next_log(DIR *folder) {
+static const char *next_log(DIR *dir) {
     _Static_assert(NODES_MAX == 10, "A to J");
     _Static_assert(APP_PROCESSES_MAX == 8, "app-1 to app-8");
-    if (folder == NULL)
+    if (dir == NULL)
         return NULL;
 
-    for (const struct dirent *file = readdir(folder); file != NULL; file = readdir(folder)) {
+    for (const struct dirent *file = readdir(dir); file != NULL; file = readdir(dir)) {
         if (text_equal(file->d_name, APP_NAME ".log") ||
             fnmatch(APP_NAME "-[12345678].log", file->d_name, 0) == 0)
             return file->d_name;
@@ -41,57 +41,57 @@ static const char *next_log(DIR *folder) {
     return NULL;
 }
 
-static enum err check_folder(struct log_folder logs, const char *path, struct err_info *info) {
+static enum err check_dir(struct log_dir logs, const char *path, struct err_info *info) {
     enum err err = ERR_NONE;
-    DIR *folder = opendir(path);
-    if (folder == NULL)
+    DIR *dir = opendir(path);
+    if (dir == NULL)
         return errno == ENOENT ? ERR_NONE
                                : output_error(path, errno == ENOTDIR ? ERR_USAGE : ERR_WRITE,
                                               strerror(errno), info);
 
-    const char *log = logs.force ? NULL : next_log(folder);
+    const char *log = logs.force ? NULL : next_log(dir);
     if (log != NULL)
         err = err_describe(info, ERR_USAGE,
-                           "%.200s has %.60s already; name another folder, or add --force", path,
+                           "%.200s has %.60s already; name another directory, or add --force", path,
                            log);
 
-    closedir(folder);
+    closedir(dir);
     return err;
 }
 
-static enum err open_folder(const char *path, struct trace_header *header, struct err_info *info) {
+static enum err open_dir(const char *path, struct trace_header *header, struct err_info *info) {
     char absolute[PATH_MAX];
     enum err err = ERR_NONE;
 
     output_make_parents(path, 0777);
     const bool made = mkdir(path, 0777) == 0 || errno == EEXIST;
-    DIR *folder = made && realpath(path, absolute) != NULL ? opendir(absolute) : NULL;
-    if (folder == NULL)
+    DIR *dir = made && realpath(path, absolute) != NULL ? opendir(absolute) : NULL;
+    if (dir == NULL)
         return output_error(path, ERR_WRITE, strerror(errno), info);
-    if (strlen(absolute) >= sizeof system_setup(header)->log_folder)
+    if (strlen(absolute) >= sizeof system_setup(header)->log_dir)
         err = output_error(path, ERR_WRITE, strerror(ENAMETOOLONG), info);
 
     while (err == ERR_NONE) {
-        const char *log = next_log(folder);
+        const char *log = next_log(dir);
         if (log == NULL)
             break;
-        if (unlinkat(dirfd(folder), log, 0) != 0)
+        if (unlinkat(dirfd(dir), log, 0) != 0)
             err = err_describe(info, ERR_WRITE, "cannot replace %.200s/%.60s: %s", path, log,
                                strerror(errno));
     }
 
-    closedir(folder);
-    text_copy(system_setup(header)->log_folder, sizeof system_setup(header)->log_folder, absolute);
+    closedir(dir);
+    text_copy(system_setup(header)->log_dir, sizeof system_setup(header)->log_dir, absolute);
     return err;
 }
 
-enum err saved_logs_open(struct log_folder logs, const char *run, struct trace_header *header,
+enum err saved_logs_open(struct log_dir logs, const char *run, struct trace_header *header,
                          struct err_info *info) {
     struct text path = text_local(PATH_MAX);
     text_add(&path, logs.path);
     if (run != NULL)
         output_trace_name("/%", run, &path);
 
-    const enum err err = check_folder(logs, path.data, info);
-    return err != ERR_NONE ? err : open_folder(path.data, header, info);
+    const enum err err = check_dir(logs, path.data, info);
+    return err != ERR_NONE ? err : open_dir(path.data, header, info);
 }
